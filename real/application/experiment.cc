@@ -8,6 +8,7 @@
 
 #include "real/application/hops.h"
 #include "real/application/http_endpoint.h"
+#include "real/application/request_input.h"
 #include "real/application/sample.h"
 #include "real/application/schemas.h"
 #include "real/application/validation.h"
@@ -95,10 +96,12 @@ class ApplicationExperiment final : public Experiment {
                 .failure_timeout = kFurtherPatience,
                 .headers = recorded_headers(spec_)};
     for (const InputSpec& input : spec_.inputs)
-      setup.topics.push_back({input.name, read_sample(input).map(&Sample::partitions).value_or(1), true});
+      if (input.is_topic())
+        setup.topics.push_back({input.name, read_sample(input).map(&Sample::partitions).value_or(1), true});
     for (const OutputSpec& output : spec_.outputs)
       if (output.partitions != 0) setup.topics.push_back({output.name, output.partitions});
-    setup.default_partitions = setup.topics.front().partitions;
+    setup.default_partitions = setup.topics.empty() ? kDefaultPartitions : setup.topics.front().partitions;
+    setup.preload_settle = spec_.settle;
     setup.kafka = application_kafka(scenario(), spec_, setup);
     for (const ServiceSpec& service : spec_.services) {
       RoleSetup& role = setup.roles.emplace_back(RoleSetup{service.name,
@@ -109,6 +112,7 @@ class ApplicationExperiment final : public Experiment {
       if (service.http) role.http = {service.status, service.reply};
     }
     add_programs(setup);
+    add_request_inputs(spec_, setup);
     std::vector<Alias> taken = setup.kafka.aliases;
     for (RoleSetup& role : setup.roles) {
       std::erase_if(role.aliases, [&](const Alias& alias) { return std::ranges::count(taken, alias) != 0; });
@@ -128,14 +132,16 @@ class ApplicationExperiment final : public Experiment {
     for (const TopicPartition& each : activity.written())
       if (names_dead_letters(each.topic) ||
           (!names_internal_topic(each.topic) && !activity.fetched_topics().contains(each.topic) &&
-           (spec_.backlog || !activity.written_before_input().contains(each.topic))))
+           (spec_.backlog || std::ranges::any_of(spec_.inputs, &InputSpec::preload) ||
+            !activity.written_before_input().contains(each.topic))))
         topics.insert(each.topic);
     for (const Stream& stream : run_.references)
       if (stream.kind == Stream::Kind::kTopic) topics.insert(stream.name);
     for (const OutputSpec& output : spec_.outputs)
       output.guarantee != "none" && spec_.is_topic(output) ? void(topics.insert(output.name))
                                                            : void(topics.erase(output.name));
-    for (const InputSpec& input : spec_.inputs) topics.erase(input.name);
+    for (const InputSpec& input : spec_.inputs)
+      if (input.is_topic()) topics.erase(input.name);
     return topics;
   }
 
@@ -158,6 +164,8 @@ class ApplicationExperiment final : public Experiment {
   void prepare(Record& record) const override {
     record.header.scenario = scenarios::without_env_values(scenarios::write_scenario(scenario()));
     record.streams = run_.references;
+    for (const InputSpec& input : spec_.inputs)
+      if (input.preload) record.header.preloaded.push_back(input.name);
     record.hops = run_.hops;
     record.header.schemas = read_schemas(spec_).value_or(std::vector<TopicSchema>());
   }

@@ -156,7 +156,10 @@ class HopSearch {
                          result_.text,
                          {input},
                          *hop.expected.lower_bound(input)->second};
-    results.clear();
+    // The other results of a request show whether it took effect in part.
+    std::erase_if(results, [&](const TracedResult& each) {
+      return each.input != input || !stage.input[input].request || each.output.topic == target_;
+    });
     for (const auto& [index, each] : hop.found) {
       results.push_back({{target_, each->partition}, each->offset, index, 0, each->key.has_value()});
       if (index == input && !lost) result.found.push_back(*each);

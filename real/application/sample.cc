@@ -165,6 +165,7 @@ class SampleSource final : public InputSource {
       for (size_t i = 1; i < samples_.size(); ++i)
         if (due_of(i) < due_of(first)) first = i;
       if (due_of(first) == Time::never()) break;
+      if (!due_.empty() && due_.back() == Time{} && due_of(first) > Time{}) break;  // preloaded records stay first
       due_.push_back(due_of(first));
       records_.push_back(samples_[first].at(generated_[first]++));
     }
@@ -192,6 +193,7 @@ Sample::Sample(std::shared_ptr<const OriginalSample> original, std::shared_ptr<c
   if (partitions_ == 0) partitions_ = kDefaultPartitions;
   pause_ = input.rate ? 3600_s / static_cast<int64_t>(input.rate->per_hour)
                       : std::max(kDefaultInputDuration / static_cast<int64_t>(size()), kShortestDefaultPause);
+  if (input.preload) pause_ = 0_s;
 }
 
 uint64_t Sample::size() const { return original_->sent_records(); }

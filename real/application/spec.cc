@@ -75,7 +75,9 @@ const OptionTable& input_options() {
               "`lines` sends each line as it is. `json` is an array or pretty-printed JSON, `csv` has a header, and "
               "the others are dumps. `auto` reads lines or a plain dump of `kcat -J`, and warns of another format.")
            .one_of({"auto", "lines", "kcat", "json", "csv", "console", "rpk"}),
-       option("partitions", &I::partitions, "The topic's partitions. The default is those of a dump, or else 4."),
+       option("partitions", &I::partitions,
+              "The topic's partitions, or the number of concurrent HTTP clients. The default is those of a dump, or "
+              "else 4."),
        option("records", &I::records, "How many records to send, repeating the file if necessary. The default is all."),
        option(
            "unique", &I::unique,
@@ -90,6 +92,16 @@ const OptionTable& input_options() {
               "each repetition."),
        option("schema", &I::schema,
               "The .avsc file of the topic's values, so that results can be traced to Avro records."),
+       option("http", &I::http,
+              "Send each record as the body of a request to this URL of a program or a service, not to a topic. "
+              "`{FIELD}` in its path or query stands for a field of the record."),
+       option("method", &I::method, "The method of those requests. A GET has no body.")
+           .one_of({"POST", "PUT", "PATCH", "DELETE", "GET"}),
+       option("headers", &I::http_headers, "Their further headers, each as \"NAME: VALUE\"."),
+       option("command", &I::command,
+              "Run this program for each record, which it reads from its standard input. Exit code 0 acknowledges it."),
+       option("timeout", &I::timeout, "How long a request or the command may take before its outcome is unknown."),
+       option("preload", &I::preload, "Send all records before those of the other inputs, as a table for a join."),
        option("rate", &I::rate, "How fast the records are sent. By default they take 10s, at up to 1000/s.")});
   return table;
 }
@@ -154,7 +166,8 @@ const OptionTable& application_options() {
        scenarios::collection("programs", "In place of `workers`: several programs, by name. They start in this order."),
        section("setup", &A::setup, setup_command_options(),
                "A command that runs once, after the services have started and before the programs do."),
-       scenarios::collection("inputs", "The records to send, by the name of their topic.").must_be_given(),
+       scenarios::collection("inputs", "The records to send, by the name of their topic, or by any name for requests.")
+           .must_be_given(),
        option("backlog", &A::backlog, "Write the whole input before the application starts. It may then exit with 0."),
        scenarios::collection("services",
                              "Other servers that the application needs, by name. They start in this order."),

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cctype>
 
+#include "real/application/request_input.h"
 #include "real/run/problems.h"
 #include "scenarios/text/name.h"
 #include "verify/sources/database.h"
@@ -120,6 +121,7 @@ class SpecReview {
 
   void check_input(const InputSpec& input) {
     check_topic({"inputs", input.name});
+    for (SpecMistake& mistake : request_mistakes(spec_, input)) mistakes_.push_back(std::move(mistake));
     if (input.partitions > kMostPartitions)
       add({"inputs", input.name, "partitions"}, fmt::format("partitions must be at most {}", kMostPartitions));
     if (input.records > kMostSentRecords) add({"inputs", input.name, "records"}, "records must be at most 10M");
@@ -141,7 +143,8 @@ class SpecReview {
   void check_output(const OutputSpec& output) {
     const Path path{"outputs", output.name};
     if (spec_.is_topic(output)) check_topic(path);
-    if (spec_.is_topic(output) && std::ranges::count(spec_.inputs, output.name, &InputSpec::name) != 0)
+    const auto is_same = [&](const InputSpec& input) { return input.is_topic() && input.name == output.name; };
+    if (spec_.is_topic(output) && std::ranges::any_of(spec_.inputs, is_same))
       add(path, fmt::format("the topic {} is an input", output.name));
     if (output.partitions != 0 && !spec_.is_topic(output)) add(path, "only a topic has `partitions`");
     if (output.partitions > kMostPartitions)

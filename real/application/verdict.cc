@@ -9,9 +9,11 @@
 
 #include "env/counted.h"
 #include "oracle/guarantee.h"
+#include "real/application/failed_requests.h"
 #include "real/application/rulings.h"
 #include "real/application/sight.h"
 #include "real/application/tracing.h"
+#include "real/cause/story.h"
 
 namespace wavetank::real {
 namespace {
@@ -22,11 +24,13 @@ constexpr size_t kMostDescribedResults = 1000;
 
 class Verdicts {
  public:
-  Verdicts(const OutputReview& review, bool caught_up, bool replayed, scenarios::RunResult& run)
+  Verdicts(const Record& record, const OutputReview& review, bool caught_up, scenarios::RunResult& run)
       : input_(review.input()),
         letters_(review.dead_letters()),
+        requests_(record, review),
+        last_failed_(record.last_failed_request()),
         caught_up_(caught_up),
-        replayed_(replayed),
+        replayed_(Activity::replay(record).replayed()),
         run_(run) {}
 
   void add(const JudgedOutput& output) {
@@ -36,9 +40,9 @@ class Verdicts {
       return;
     }
     const OutputComparison found =
-        compare_output(output.reference, {output.reference.all, output.effects, letters_.inputs}, input_);
+        compare_output(output.reference, {requests_.expected_of(output), output.effects, letters_.inputs}, input_);
     add_finding(output, found);
-    if (output.reference.doubt.empty())
+    if (output.reference.doubt.empty() && !requests_.obscures(output))
       judgement_.missing += found.lost.size() + found.lower.size() + found.changed.size();
     if (output.dead_letters) return;
     add_times(output);
@@ -61,6 +65,7 @@ class Verdicts {
       run_.caveats.push_back(
           fmt::format("The faults sent {} to a topic for dead letters. Their results count as diverted, not as lost.",
                       quantity(letters_.count, "record")));
+    if (std::string caveat = requests_.caveat(); !caveat.empty()) run_.caveats.push_back(std::move(caveat));
     std::ranges::move(sights_, std::back_inserter(run_.caveats));
     std::ranges::sort(judgement_.lost);
     std::ranges::sort(judgement_.wrong);
@@ -80,8 +85,9 @@ class Verdicts {
   void add_finding(const JudgedOutput& output, const OutputComparison& found) {
     Finding& finding = finding_of(output.exactly_once());
     const std::string& name = output.spec.name;
-    const Sight sight = output.own.unreadable.empty() ? test_sight(output, input_)
-                                                      : Sight{"", "it could not be read: " + output.own.unreadable};
+    Sight sight = output.own.unreadable.empty() ? test_sight(output, input_)
+                                                : Sight{"", "it could not be read: " + output.own.unreadable};
+    if (sight.blind_spot.empty()) sight.blind_spot = requests_.doubt_about(output);
     if (sight.complete)
       finding.sentence += fmt::format(" (Self-test of {}: {}.)", name, sight.line);
     else if (!sight.line.empty())
@@ -89,8 +95,9 @@ class Verdicts {
     if (!sight.blind_spot.empty())
       finding.waivers.push_back(fmt::format("{} cannot be judged: {}", name, sight.blind_spot));
     std::vector<std::string> parts;
-    if (output.reference.doubt.empty() && output.own.unreadable.empty())
-      for (const Ruling& ruling : rulings_on(output, found, letters_, caught_up_)) {
+    if (output.reference.doubt.empty() && output.own.unreadable.empty() && !requests_.obscures(output))
+      for (Ruling& ruling : rulings_on(output, found, letters_, caught_up_)) {
+        requests_.weigh(output, found, ruling);
         parts.push_back(fmt::format("{} {}", ruling.differences->size(), ruling.word));
         apply(ruling, output, finding);
       }
@@ -114,7 +121,9 @@ class Verdicts {
     if (ruling.kind == DamagedResult::Kind::kLost) finding.lost += all.size();
     for (size_t i = 0; i < std::min(all.size(), kMostDescribedResults); ++i) {
       if (i < kMostWitnessesOfKind)
-        finding.witnesses.push_back(fmt::format("{}: {}: {}", output.spec.name, ruling.word, all[i].text));
+        finding.witnesses.push_back(fmt::format(
+            "{}: {}: {}{}", output.spec.name, ruling.word, all[i].text,
+            ruling.kind == DamagedResult::Kind::kLost ? requests_.outcome_behind(output, all[i].fields) : ""));
       judgement_.damaged.push_back(describe(all[i], ruling.kind, output));
     }
   }
@@ -158,6 +167,11 @@ class Verdicts {
 
   void add_common_waivers(Finding& finding) const {
     if (!caught_up_) finding.waivers.emplace_back("the application did not catch up, so missing output may yet come");
+    if (last_failed_ != nullptr)
+      finding.waivers.push_back(
+          fmt::format("{} {}, and no later request shows that its server has recovered. If the fault outlasted the "
+                      "input, send more",
+                      place_text(*last_failed_), last_failed_->error));
     for (const std::string& topic : unknown_topics_)
       finding.waivers.push_back(
           fmt::format("the topic {} was written only under the fault. If it takes records that the application gave "
@@ -185,6 +199,8 @@ class Verdicts {
 
   const InputIndex& input_;
   DeadLetters letters_;
+  FailedRequests requests_;
+  const InputEntry* last_failed_;
   bool caught_up_;
   bool replayed_;
   scenarios::RunResult& run_;
@@ -215,7 +231,7 @@ std::string summary_of(const JudgedOutput& output) {
 OutputJudgement judge_by_reference(const ApplicationSpec& spec, const Record& record, bool caught_up,
                                    scenarios::RunResult& run) {
   const OutputReview review(spec, record);
-  Verdicts verdicts(review, caught_up, Activity::replay(record).replayed(), run);
+  Verdicts verdicts(record, review, caught_up, run);
   for (const JudgedOutput& output : review.outputs()) verdicts.add(output);
   return verdicts.finish();
 }

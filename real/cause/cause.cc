@@ -33,6 +33,7 @@ std::vector<const DamagedResult*> examined_among(const std::vector<DamagedResult
 
 Explanation proven_cause(const Trail& trail) {
   if (trail.result().inputs.empty()) return std::nullopt;
+  if (trail.input().request) return explain_lost_request(trail);
   for (const auto explain : {explain_late_transaction_end, explain_reused_offset, explain_skipped_input, explain_loss,
                              explain_duplicate, explain_repeated_effect, explain_stale_state, explain_lost_state})
     if (Explanation found = explain(trail)) return found;

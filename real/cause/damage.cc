@@ -40,7 +40,9 @@ std::vector<ResultPair> reorderings_among(const std::vector<TracedResult>& resul
   std::map<std::pair<TopicPartition, TopicPartition>, std::map<int64_t, const TracedResult*>> written;  // by offset
   for (const TracedResult& result : results) {
     const InputEntry& input = record.input[result.input];
-    if (result.output.partition < 0 || input.offset < 0 || !seen.emplace(result.output, result.input).second) continue;
+    if (result.output.partition < 0 || input.offset < 0 || input.request ||
+        !seen.emplace(result.output, result.input).second)
+      continue;
     if (!result.keyed && partitions[result.output.topic].size() > 1) continue;
     if (scattered.contains({result.output.topic, result.input})) continue;
     auto& earlier = written[{partition_of(input), result.output}];

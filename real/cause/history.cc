@@ -111,7 +111,9 @@ Story history_of(const Trail& trail, const std::string& opening) {
   const std::vector<const Call*> fetches = input != nullptr ? calls.deliveries(*input) : std::vector<const Call*>();
   for (size_t i = 0; i < std::min(fetches.size(), kMostTold); ++i) tell_delivery(trail, *input, *fetches[i], story);
   if (fetches.size() > kMostTold) story.say(fmt::format("The record was fetched {} times in all.", fetches.size()));
-  if (input != nullptr && fetches.empty()) story.say(fmt::format("No Fetch delivered {}.", place_text(*input)));
+  if (input != nullptr) tell_request(calls, *input, story);
+  if (input != nullptr && !input->request && fetches.empty())
+    story.say(fmt::format("No Fetch delivered {}.", place_text(*input)));
   if (const Call* const commit = input != nullptr ? calls.commit_beyond(*input) : nullptr;
       commit != nullptr && calls.delivery_to(commit->by, *input, commit->sent()) == nullptr)
     story.show(commit).say(fmt::format("{} committed past it without having fetched it.", calls.name(commit->by.node)));

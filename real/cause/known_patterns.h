@@ -112,13 +112,22 @@ inline constexpr Pattern kOvertakenRetry{
     "overtaken-retry", "A later write overtook the retry of a failed one",
     "Turn on the idempotent producer, which keeps the order across retries, or wait for each write to a partition "
     "before the next one is sent."};
+inline constexpr Pattern kDualWrite{
+    "dual-write", "A request reached only one of two stores",
+    "No transaction covers both a database and Kafka. Write the event to an outbox table in the transaction that "
+    "stores the data, and let a relay delete it only after Kafka has acknowledged it."};
+inline constexpr Pattern kEarlyReply{
+    "early-reply", "A request was acknowledged before its result was stored",
+    "Reply only after Kafka has acknowledged the record, and with an error if it has not."};
 
 /// Sorted by name.
 inline constexpr Pattern kKnownPatterns[] = {kBlockedOutput,
                                              kCrashLoop,
                                              kDeadCoordinator,
+                                             kDualWrite,
                                              kEarlyCommit,
                                              kUnfinishedWork,
+                                             kEarlyReply,
                                              kFreshIdempotencyKey,
                                              kIgnoredSendFailure,
                                              kIncompleteTransaction,

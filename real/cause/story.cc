@@ -125,6 +125,7 @@ scenarios::FailureCause Story::as(const Pattern& pattern) {
 }
 
 std::string place_text(const InputEntry& input) {
+  if (input.request) return fmt::format("request {} of {}", input.request->number, input.topic);
   return fmt::format("offset {} of {}", input.offset, partition_name(partition_of(input)));
 }
 

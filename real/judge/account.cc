@@ -48,7 +48,7 @@ void add_process_caveats(const Record& record, const Activity& activity, std::ve
   std::set<TopicPartition> unread;
   for (const InputEntry& each : record.input)
     if (const TopicPartition partition{each.topic, each.partition};
-        each.partition >= 0 && !activity.read_at_start().contains(partition))
+        each.partition >= 0 && each.sent >= Time{} && !activity.read_at_start().contains(partition))
       unread.insert(partition);
   if (!unread.empty())
     all.push_back(fmt::format("No process fetched {} when the input began.", partition_names(unread)));
@@ -75,7 +75,8 @@ std::vector<std::string> caveats_of(const scenarios::Scenario& scenario, const R
   std::vector<std::string> all;
   add_timing_caveats(record, all);
   add_process_caveats(record, activity, all);
-  if (const auto refused = std::ranges::count(record.input, Time::never(), &InputEntry::acknowledged); refused > 0)
+  const auto is_refused = [](const InputEntry& each) { return !each.request && each.acknowledged == Time::never(); };
+  if (const auto refused = std::ranges::count_if(record.input, is_refused); refused > 0)
     all.push_back(fmt::format("The brokers did not acknowledge {} of the input records.", refused));
   if (record.ending.survey.offsets.empty() && record.ending.caught_up != Time::never())
     all.emplace_back(

@@ -39,8 +39,8 @@ Finding check_input_count(const Record& record) {
     if (stream == nullptr || !stream->unreadable.empty()) return finding;
     logged += stream->records.size();
   }
-  const auto acknowledged = static_cast<uint64_t>(
-      std::ranges::count_if(record.input, [](const InputEntry& each) { return each.acknowledged != Time::never(); }));
+  const auto acknowledged = static_cast<uint64_t>(std::ranges::count_if(
+      record.input, [](const InputEntry& each) { return !each.request && each.acknowledged != Time::never(); }));
   finding.violations = finding.lost = acknowledged - std::min(acknowledged, logged);
   finding.verdict = finding.lost > 0 ? Verdict::kViolated : Verdict::kHolds;
   finding.summary = fmt::format("{} acknowledged, {} in the topics", acknowledged, logged);
@@ -159,7 +159,7 @@ Result<CheckedData> check_data(const OutputJudge& experiment, const Calls& calls
   CheckedData data{std::move(*output)};
   data.damage = judge_strictly(experiment.scenario(), calls, data.output, run);
   data.damaged = std::ranges::count(run.findings, Verdict::kViolated, &Finding::verdict) != 0;
-  run.findings.push_back(check_input_count(calls.record()));
+  if (!calls.record().header.inputs.empty()) run.findings.push_back(check_input_count(calls.record()));
   return data;
 }
 

@@ -28,7 +28,10 @@ Duration milliseconds_in(const Exchange& exchange, std::string_view field) {
 }  // namespace
 
 Activity::Activity(const RecordHeader& header)
-    : nodes_(header.nodes), inputs_(header.inputs.begin(), header.inputs.end()), processes_(nodes_.size()) {}
+    : nodes_(header.nodes), inputs_(header.inputs.begin(), header.inputs.end()), processes_(nodes_.size()) {
+  // An application may read a table once, or again after each start.
+  for (const std::string& name : header.preloaded) inputs_.erase(name);
+}
 
 Activity Activity::replay(const Record& record) {
   Activity activity(record.header);

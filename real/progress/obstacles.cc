@@ -103,6 +103,7 @@ class EndReview {
   std::optional<Obstacle> first_obstacle() const {
     if (!survey_.input_complete) return Obstacle{"the brokers have not acknowledged all input", kNoNode, true};
     if (std::optional<Obstacle> found = stopped_process()) return found;
+    if (!survey_.waiting_requests.empty()) return Obstacle{survey_.waiting_requests, survey_.awaited_server};
     if (has_finished()) return unfinished_output();
     if (std::optional<Obstacle> found = absent_worker(activity_, survey_.absent, period_)) return found;
     if (std::optional<Obstacle> found = unowned_input()) return found;
@@ -259,7 +260,7 @@ std::optional<Obstacle> obstacle_to_start(const Activity& activity, const std::v
     if (reader_of(activity, partition, until(now)) == kNoNode) unread.insert(partition);
   }
   const NodeId first_worker = last_owner_of(activity, {});
-  if (unread.size() == inputs.size())
+  if (!inputs.empty() && unread.size() == inputs.size())
     return Obstacle{fmt::format("no process has read from Kafka's topic {}; use the brokers in KAFKA_BOOTSTRAP_SERVERS",
                                 fmt::join(topics, " or ")),
                     first_worker};

@@ -89,6 +89,9 @@ class RecordParser {
   bool add_entry(const std::string& kind, const JsonValue& json) {
     if (kind == "input") {
       const InputEntry& entry = append(record_.input, json);
+      if (entry.request &&
+          !(is_plausible_or_never(entry.request->began) && is_plausible_or_never(entry.request->ended)))
+        return false;
       return is_plausible(entry.due) && is_plausible(entry.sent) && is_plausible_or_never(entry.acknowledged);
     }
     if (kind == "record" || kind == "binary_record") return add_stored(json, kind == "binary_record");

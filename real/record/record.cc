@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
 
 namespace wavetank::real {
 namespace {
@@ -59,6 +60,20 @@ Time Record::first_fault() const {
   for (const faults::LedgerEntry& fault : faults.ledger)
     if (fault.touched > 0) first = std::min(first, fault.first_effect);
   return first;
+}
+
+const InputEntry* Record::last_failed_request() const {
+  std::map<std::pair<std::string_view, NodeId>, std::pair<Time, const InputEntry*>> latest;
+  for (const InputEntry& each : input) {
+    if (!each.request || each.request->ended == Time::never()) continue;
+    auto& known = latest[{each.topic, each.request->server}];
+    if (each.request->began >= known.first) known = {each.request->began, &each};
+  }
+  for (const auto& [key, last] : latest)
+    if (last.second != nullptr && last.second->acknowledged == Time::never() &&
+        std::ranges::count(ending.survey.absent, key.second) == 0)
+      return last.second;
+  return nullptr;
 }
 
 std::string Record::log_tail(NodeId node) const {

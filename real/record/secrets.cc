@@ -111,6 +111,8 @@ void Secrets::mask(std::string& bytes) const {
 void Secrets::hide(Record& record) const {
   for (scenarios::ProcessLog& log : record.logs)
     for (scenarios::LogLine& line : log.lines) line.text = hidden(std::move(line.text));
+  for (InputEntry& entry : record.input) entry.error = hidden(std::move(entry.error));
+  record.ending.survey.waiting_requests = hidden(std::move(record.ending.survey.waiting_requests));
   for (ProcessEvent& event : record.events) mask(event.text);
   for (Exchange& exchange : record.exchanges) {
     mask(exchange.client_id);

@@ -249,8 +249,9 @@ bool ProcessCluster::holds(NodeId from, NodeId to) const {
 
 Action ProcessCluster::decide(Frame& frame) {
   Exchange& exchange = frame.exchange;
-  // Wavetank reads tables through the relay too, and that is no step of the application.
-  if (exchange.api.empty() || specs_[exchange.client].role == "console") return {};
+  // Wavetank reads tables and sends input through the relay too, and that is no step of the application.
+  if (exchange.api.empty() || specs_[exchange.client].role == "console" || specs_[exchange.client].role == "client")
+    return {};
   // A client of another service may have closed only its own direction.
   const bool unread = frame.orphaned && exchange.api != kServiceApi;
   if (!exchange.reply) note_retry(exchange);

@@ -65,9 +65,10 @@ void Deployment::start() {
   topics_ = topics.get();
   outputs_.insert(outputs_.begin(), std::move(topics));
   if (setup_.backlog) options_.progress("writing the backlog");
-  while (setup_.backlog && !input_.complete()) site_.step();
+  input_.write_early_input();
   options_.progress("starting the application");
   services_.start_application();
+  input_.finish_preloading();
 }
 
 void Deployment::begin_input() {
@@ -95,6 +96,7 @@ bool Deployment::any_fault_started() {
 
 const Survey& Deployment::survey(uint32_t in_sync) {
   Survey survey{.input_complete = input_.complete(), .partitions = topics_->positions()};
+  input_.requests().describe_waiting(survey);
   survey = site_.await([admin = site_.admin, survey, groups = site_.activity().groups_in_use(), in_sync] {
     return admin->complete(survey, groups, in_sync);
   });
@@ -123,7 +125,7 @@ bool Deployment::is_cut_off(NodeId node) const {
 int64_t Deployment::progress() {
   const Survey& survey = site_.recorder.record().ending.survey;
   const Activity& activity = site_.activity();
-  int64_t sum = 0;
+  auto sum = static_cast<int64_t>(input_.requests().acknowledged());
   for (const GroupOffset& each : survey.offsets) sum += each.offset;
   for (const PartitionState& state : survey.partitions) {
     int64_t furthest = 0;
@@ -144,6 +146,7 @@ void Deployment::read_back(bool followed) {
   // Transactions cannot remove the duplicates of an earlier program.
   for (Stream& stream : streams)
     stream.transactional &= flow.is_fed_through(stream.name, site_.activity().written_in_transactions());
+  std::ranges::copy(input_.requests().streams(), std::back_inserter(streams));
   std::vector<Stream> hops;
   for (const std::string& topic : followed ? Flow::Names() : flow.hops()) {
     hops.push_back(site_.await([admin = site_.admin, topic] { return admin->read_topic({topic}); }));

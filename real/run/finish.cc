@@ -45,7 +45,8 @@ FinishEvidence gather_evidence(Deployment& deployment, const FinishTerms& terms)
           .progress = deployment.progress(),
           .obstacle = obstacle,
           .still_commits = obstacle && has_committed_since(site.recorder.record(), terms.healed, obstacle->node),
-          .has_offsets = !survey.offsets.empty() && all_programs_commit(site.activity(), survey),
+          .has_offsets =
+              site.setup.requests.empty() && !survey.offsets.empty() && all_programs_commit(site.activity(), survey),
           .last_activity = std::max(site.silence.last_result(), site.activity().last_change()),
           .failures_noticed = failures_noticed(site),
           // An input that pauses makes the intervals of the run itself meaningless.

@@ -2,6 +2,8 @@
 #include "real/run/input.h"
 
 #include <algorithm>
+#include <set>
+#include <tuple>
 
 namespace wavetank::real {
 namespace {
@@ -34,7 +36,33 @@ void InputFeeder::connect() {
   site_.wake_at(site_.now());
 }
 
+void InputFeeder::write_early_input() {
+  while (site_.setup.backlog ? !complete() : preloads() && (source_->next_due() == Time{} || !producer_->idle()))
+    site_.step();
+}
+
+/// A client may fetch a whole table at once, so its commits count as progress too.
+void InputFeeder::finish_preloading() {
+  application_ready_ = true;
+  if (!preloads()) return;
+  for (site_.wake_at(site_.now()); !requests_.idle();) site_.step();
+  const Record& record = site_.recorder.record();
+  const Time deadline = site_.now() + site_.setup.ready_within;
+  std::set<std::tuple<NodeId, std::string, TopicPartition, int64_t>> positions;
+  for (size_t known = SIZE_MAX, next = 0; std::exchange(known, positions.size()) != positions.size();) {
+    if (site_.now() > deadline)
+      abandon("ready_within: the application is still fetching or committing after its preloaded input");
+    site_.pause(site_.setup.preload_settle);
+    for (; next < record.exchanges.size(); ++next)
+      if (const Exchange& each = record.exchanges[next];
+          !each.reply && (each.api == "Fetch" || each.api.ends_with("OffsetCommit")))
+        for (const PartitionEntry& entry : each.partitions)
+          positions.insert({each.client, each.api, {entry.topic, entry.partition}, entry.offset});
+  }
+}
+
 Time InputFeeder::schedule_time() const {
+  if (!site_.input_began) return {};
   return position_ + Duration{static_cast<int64_t>(static_cast<double>((site_.now() - speed_since_).ns) * speed_)};
 }
 
@@ -47,12 +75,13 @@ void InputFeeder::set_speed(double speed) {
 }
 
 void InputFeeder::poll() {
-  if (!producer_ || (!site_.input_began && !site_.setup.backlog)) return;
+  if (!producer_ || (!site_.input_began && !site_.setup.backlog && !preloads())) return;
   send_due_records();
   take_deliveries();
+  if (application_ready_) requests_.poll();
   if (is_exhausted()) return;
   const Duration ahead = std::min(source_->next_due(), last_due()) - schedule_time();
-  if (ahead > 0_s && speed_ == 0) return;
+  if (ahead > 0_s && (speed_ == 0 || !site_.input_began)) return;
   const Duration sleep{ahead > 0_s ? static_cast<int64_t>(static_cast<double>(ahead.ns) / speed_) : 0};
   site_.wake_at(site_.now() + std::max(sleep, kShortestInputSleep));
 }
@@ -68,13 +97,14 @@ void InputFeeder::send_due_records() {
        ++sent, source_->advance()) {
     if (source_->next_due() == Time::never()) break;
     const InputRecord next = source_->peek(began_ms, now);
-    if (!producer_->send(next, record.input.size())) break;
-    record.input.push_back({.topic = next.topic,
-                            .due = site_.setup.backlog ? Time{}
-                                   : on_schedule       ? source_->next_due()
-                                                       : now,
-                            .sent = now,
-                            .event_time_ms = next.event_time_ms});
+    InputEntry entry{.topic = next.topic,
+                     .due = site_.setup.backlog ? Time{}
+                            : on_schedule       ? source_->next_due()
+                                                : now,
+                     .sent = now,
+                     .event_time_ms = next.event_time_ms};
+    if (!requests_.take(next, entry) && !producer_->send(next, record.input.size())) break;
+    record.input.push_back(std::move(entry));
   }
 }
 

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "real/run/experiment.h"
-#include "real/run/site.h"
+#include "real/run/requests.h"
 
 namespace wavetank::real {
 
@@ -22,6 +22,11 @@ class InputFeeder {
   void connect();
   /// A task of the loop.
   void poll();
+  /// Before the application starts: writes the backlog, or the preloaded topics.
+  void write_early_input();
+  /// When it is ready: sends the preloaded requests, and waits until it has worked off all preloaded input.
+  void finish_preloading();
+  const RequestSender& requests() const { return requests_; }
 
   /// From now on, the input's schedule runs this many times as fast as the clock; 0 stops it.
   void set_speed(double speed);
@@ -34,13 +39,15 @@ class InputFeeder {
   Duration duration() const { return site_.setup.backlog ? 0_s : source_->duration(); }
   /// When the last record is sent.
   Time last_due() const { return Time{} + duration() / (burst_ ? 2 : 1); }
-  /// Every record that will come at the current speed was sent, and acknowledged or refused.
+  /// Every record that will come at the current speed was sent, and acknowledged or refused. Requests may
+  /// still wait.
   bool complete() const {
     return (is_exhausted() || (speed_ == 0 && source_->next_due() > position_)) && producer_->idle();
   }
 
  private:
   Time schedule_time() const;
+  bool preloads() const { return !site_.recorder.record().header.preloaded.empty(); }
   void send_due_records();
   void take_deliveries();
 
@@ -51,6 +58,8 @@ class InputFeeder {
   Time position_;  // in the schedule, at `speed_since_`
   Time speed_since_;
   std::unique_ptr<Producer> producer_;
+  RequestSender requests_{site_};
+  bool application_ready_ = false;
 };
 
 }  // namespace wavetank::real

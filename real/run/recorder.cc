@@ -105,9 +105,12 @@ void Recorder::begin_input(Time now) {
   const Duration shift = now - Time{};
   for (ProcessEvent& event : record_.events) event.at = event.at - shift;
   for (Exchange& exchange : record_.exchanges) exchange.at = exchange.at - shift;
-  for (InputEntry& entry : record_.input)
+  for (InputEntry& entry : record_.input) {
+    if (entry.request)
+      for (Time* at : {&entry.request->began, &entry.request->ended}) *at = *at - shift;
     for (Time* at : {&entry.sent, &entry.acknowledged})
       if (*at != Time::never()) *at = *at - shift;
+  }
   activity_ = Activity::replay(record_);
   input_began_ = true;
   add({.kind = ProcessEvent::Kind::kInputBegan});

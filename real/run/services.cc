@@ -87,7 +87,8 @@ void Services::add_aliases(const std::vector<Alias>& aliases, const Route& route
     const std::string address = site_.world.network.add_alias(alias.host);
     for (const NodePlace& node : site_.setup.roster.nodes) {
       const RoleSetup* const role = site_.setup.role_of(node.id);
-      if (role != nullptr ? role->port == alias.port || role->http : node.role != "console") continue;
+      if (role != nullptr ? role->port == alias.port || role->http : node.role != "console" && node.role != "client")
+        continue;
       site_.cluster.add_route({{node.id, address, alias.port}, route.servers, route.protocol, true});
       if (!site_.world.sandbox.isolated) break;
     }
@@ -134,6 +135,7 @@ void Services::start_kafka() {
     if (const std::string error = site_.await([admin = site_.admin, topic] { return admin->create_topic(topic); });
         !error.empty())
       abandon(fmt::format("cannot create the topic '{}': {}", topic.name, error));
+  if (site_.setup.topics.empty()) return site_.recorder.set_leader(brokers.front());
   wait_for("Kafka", kKafkaStartsWithin, [&] {
     const NodeId leader = site_.await([admin = site_.admin, all = partitions(false)] { return admin->leader(all); });
     site_.recorder.set_leader(leader);
@@ -163,7 +165,10 @@ void Services::start_application() {
     if (role.once) site_.cluster.retire(setup.roster.nodes_of(role.role).front());
     if (role.relayed && site_.world.sandbox.isolated) relay_ports_of(role);
   }
-  const std::vector<TopicPartition> inputs = partitions(true);
+  std::vector<TopicPartition> inputs = partitions(true);
+  std::erase_if(inputs, [&](const TopicPartition& each) {
+    return std::ranges::count(site_.recorder.record().header.preloaded, each.topic) != 0;
+  });
   // With a backlog, the work begins with the first fetch, and nothing can wait for the group to settle.
   const auto fetched = [&](const TopicPartition& each) {
     return site_.activity().fetched_topics().contains(each.topic);

@@ -152,16 +152,20 @@ class Campaign {
 
   /// Until the workers are back, and then until each partition has had new input.
   void recover(const Trial& trial, Time began, Time healed) {
-    while (!are_workers_back(healed) && site_.now() < healed + patience()) flow(trial, began, healed + patience());
+    const auto takes_requests = [&] {
+      return site_.setup.requests.empty() || (input_.requests().idle() && record().last_failed_request() == nullptr);
+    };
+    while (!(are_workers_back(healed) && takes_requests()) && site_.now() < healed + patience())
+      flow(trial, began, healed + patience());
     const Time back = site_.now();
     std::set<TopicPartition> unfed;
     for (const InputEntry& each : record().input)
-      if (each.partition >= 0) unfed.insert({each.topic, each.partition});
+      if (each.offset >= 0 && each.sent >= Time{}) unfed.insert({each.topic, each.partition});
     input_.set_speed(order_.speed);
     const auto end = [&] { return back + (unfed.empty() ? kShortestTail : kFullFlow); };
     for (size_t fed = record().input.size(); site_.now() < end();) {
       site_.step(end());
-      for (; fed < record().input.size() && record().input[fed].partition >= 0; ++fed)
+      for (; fed < record().input.size() && record().input[fed].acknowledged != Time::never(); ++fed)
         unfed.erase({record().input[fed].topic, record().input[fed].partition});
     }
   }

@@ -39,7 +39,7 @@ std::optional<scenarios::Scenario> with_enough_input(scenarios::Scenario scenari
   double records = 0;
   double growth = kRecordsOfCampaign;
   for (size_t i = 0; i < samples.size(); ++i) {
-    if (spec->inputs[i].unique.empty()) continue;
+    if (spec->inputs[i].unique.empty() || spec->inputs[i].preload) continue;
     records += static_cast<double>(samples[i].size());
     if (spec->inputs[i].rate)
       growth = std::min(growth, kLongestReferenceSeconds * 1e9 / static_cast<double>(duration_of({samples[i]}).ns + 1));

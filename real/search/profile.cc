@@ -23,6 +23,13 @@ constexpr Duration kOverdueTransactionCheck = 10_s;
 
 double seconds_of(Duration time) { return static_cast<double>(time.ns) / 1e9; }
 
+/// Without the preloaded ones, which come first.
+size_t flowing_inputs(const Record& record) {
+  return static_cast<size_t>(std::ranges::count_if(record.input, [&](const InputEntry& each) {
+    return std::ranges::count(record.header.preloaded, each.topic) == 0;
+  }));
+}
+
 bool is_periodic(std::string_view api) {
   constexpr std::string_view kOfTheStart[] = {"JoinGroup",       "SyncGroup",   "OffsetFetch",
                                               "InitProducerId",  "ListOffsets", "Metadata",
@@ -52,18 +59,19 @@ void add_step(const Record& record, std::string_view api, const std::string& pee
   if (is_periodic(api))
     step.period =
         count > 0 ? (end - Time{}) * std::ssize(senders) / count : std::max(example->at - Time{}, end - Time{});
-  const auto inputs = std::max<int64_t>(std::ssize(record.input), 1);
+  const auto inputs = std::max<int64_t>(static_cast<int64_t>(flowing_inputs(record)), 1);
   step.per_record = static_cast<uint32_t>(std::clamp<int64_t>((count + inputs / 2) / inputs, 1, kMostStepsPerRecord));
 }
 
 double capacity_in(const Record& burst) {
-  if (burst.input.empty()) return 0;
-  const Time sent = burst.input[burst.input.size() * 3 / 4].sent;
+  const size_t flowing = flowing_inputs(burst);
+  if (flowing == 0) return 0;
+  const Time sent = burst.input[burst.input.size() - flowing + flowing * 3 / 4].sent;
   Time last = sent;
   for (const Stream& stream : burst.streams)
     for (const StoredRecord& each : stream.records)
       if (stream.reference == 0 && each.written != Time::never()) last = std::max(last, each.written);
-  return last == sent ? 0 : static_cast<double>(burst.input.size()) / 2 / seconds_of(last - sent);
+  return last == sent ? 0 : static_cast<double>(flowing) / 2 / seconds_of(last - sent);
 }
 
 Duration milliseconds_of(const Exchange& exchange, std::string_view field) {
@@ -75,7 +83,7 @@ Profile joint_profile(const Record& fault_free, const Record& burst, Duration fa
   const Activity activity = Activity::replay(fault_free);
   Profile profile{.workers = static_cast<uint32_t>(std::ranges::count(nodes, "worker", &RecordedNode::role)),
                   .brokers = static_cast<uint32_t>(std::ranges::count(nodes, "broker", &RecordedNode::role)),
-                  .rate = static_cast<double>(fault_free.input.size()) /
+                  .rate = static_cast<double>(flowing_inputs(fault_free)) /
                           seconds_of(std::max(fault_free.ending.input_ended - Time{}, 1_s)),
                   .capacity = capacity_in(burst),
                   .startup = worker_startup(fault_free).value_or(2_s)};

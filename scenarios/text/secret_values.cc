@@ -13,8 +13,9 @@ namespace wavetank::scenarios {
 namespace {
 
 constexpr std::string_view kSectionsWithSecrets[] = {"real",     "workers", "programs", "setup",
-                                                     "services", "outputs", "kafka"};
-constexpr std::string_view kKeysWithSecrets[] = {".env", ".command", ".database", ".output", "properties"};
+                                                     "services", "inputs",  "outputs",  "kafka"};
+constexpr std::string_view kKeysWithSecrets[] = {".env",  ".command", ".database", ".output",
+                                                 ".http", ".headers", "properties"};
 
 /// Also lists the scalars that have no secret by themselves. `previous` is the item before `node` in a list.
 void collect_secret_values(Node& node, const std::string& key, const std::string& previous,

@@ -2,13 +2,16 @@
 #include "tests/stand_in/programs.h"
 
 #include <algorithm>
+#include <fstream>
 #include <utility>
 
+#include "real/host/process.h"
 #include "real/kafka/servers.h"
 
 namespace wavetank::real::stand_in {
 namespace {
 
+constexpr uint16_t kStorePort = 5432;
 constexpr Duration kPollPeriod = 500_ms;
 constexpr Duration kRequestTimeout = kSession + 1_s;
 
@@ -109,6 +112,76 @@ class Script final : public Program {
   void begin() override {
     order_.printed("creating tables\n");
     exit("exited with code " + order_.command.arguments.at(1));
+  }
+};
+
+/// `store FILE` appends the record of each request to the file.
+class FileStore final : public Program {
+ public:
+  using Program::Program;
+
+ private:
+  void begin() override {
+    const auto accepted = [this](const SocketPointer& socket, const Endpoint&) {
+      read_from(sockets_.emplace_back(socket));
+    };
+    listeners_.push_back(network_.listen({node_, "127.0.0.1", kStorePort}, accepted).value());
+  }
+  void receive(const SocketPointer& socket, const Packet* packet) override {
+    if (packet == nullptr) return socket->end_writing();
+    std::ofstream(expand_variables(order_.command.arguments.at(1), order_.variables), std::ios::app)
+        << packet->records.at(0).value.value_or("") << "\n";
+    socket->write(kafka_.packets.write({}), [] {});
+  }
+};
+
+/// `api STEP…` serves HTTP. For each request, it takes the steps `store`, `produce` and `reply` in the given order.
+class HttpApi final : public Program {
+ public:
+  using Program::Program;
+
+ private:
+  void begin() override {
+    const auto accepted = [this](const SocketPointer& socket, const Endpoint&) {
+      read_once(socket, [this, socket](const std::string& text) {
+        if (!text.empty()) take_step(1, socket, text.substr(text.find('{')));
+      });
+    };
+    listeners_.push_back(network_.listen({node_, "127.0.0.1", 8080}, accepted).value());
+  }
+
+  void read_once(const SocketPointer& socket, const std::function<void(const std::string&)>& next) {
+    sockets_.emplace_back(socket)->read([this, epoch = epoch_, next](std::string_view bytes) {
+      run(epoch, [next, text = std::string(bytes)] { next(text); });
+    });
+  }
+
+  static void answer(const SocketPointer& client, const std::string& status) {
+    client->write("HTTP/1.1 103 Early Hints\r\n\r\nHTTP/1.1 " + status + "\r\n\r\n", [] {});
+    client->end_writing();
+  }
+
+  void take_step(size_t number, const SocketPointer& client, const std::string& value) {
+    if (number == order_.command.arguments.size()) return client->end_writing();
+    const std::string& step = order_.command.arguments[number];
+    if (step == "reply") {
+      answer(client, "201 Created");
+      return take_step(number + 1, client, value);
+    }
+    const NodeId broker = kafka_.live_brokers.empty() ? 0 : *kafka_.live_brokers.begin();
+    const Endpoint server = step == "store" ? Endpoint{node_, network_.add_alias("store"), kStorePort}
+                                            : Endpoint{node_, network_.address_of(broker), kProxyPort};
+    network_.connect(server, [=, this, epoch = epoch_](const SocketPointer& socket) {
+      if (!socket || epoch != epoch_) return answer(client, "503 Unavailable");
+      Packet write{{.api = "Produce", .fields = {{"Acks", "-1"}}}, {{.value = value}}};
+      write.exchange.partitions = {{.topic = "orders", .partition = 0, .records = 1}};
+      socket->write(kafka_.packets.write(std::move(write)), [] {});
+      read_once(socket, [=, this](const std::string& reply) {
+        socket->end_writing();
+        const bool written = !reply.empty() && kafka_.packets.read(reply).at(0).second->exchange.error == 0;
+        written ? take_step(number + 1, client, value) : answer(client, "500 Error");
+      });
+    });
   }
 };
 
@@ -237,6 +310,10 @@ std::unique_ptr<NodeProcess> Programs::create(const NodePlace& node, ProcessOrde
     return std::make_unique<Script>(network_, kafka_, node.id, std::move(order));
   if (order.command.arguments.front() == "copier")
     return std::make_unique<Copier>(network_, kafka_, node.id, std::move(order));
+  if (order.command.arguments.front() == "store")
+    return std::make_unique<FileStore>(network_, kafka_, node.id, std::move(order));
+  if (order.command.arguments.front() == "api")
+    return std::make_unique<HttpApi>(network_, kafka_, node.id, std::move(order));
   return std::make_unique<Program>(network_, kafka_, node.id, std::move(order));
 }
 

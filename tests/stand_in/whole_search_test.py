@@ -26,6 +26,14 @@ programs:
   billing: {command: [copier, --from, checked], env: [TOKEN=hunter-2]}
 inputs: {orders: {file: orders.jsonl, records: 60, unique: id, partitions: 2, rate: 2/s}}
 """
+SERVICE = """version: 1
+name: service
+system: application
+workers: {command: [api, produce, reply]}
+inputs:
+  orders: {file: orders.jsonl, records: 60, unique: id, rate: 2/s, http: "http://localhost:8080/", timeout: 2s,
+           headers: ["Authorization: Bearer hunter-1"]}
+"""
 
 
 class WholeSearchTest(unittest.TestCase):
@@ -116,6 +124,41 @@ class WholeSearchTest(unittest.TestCase):
         self.assertEqual([len(log["lines"]) for log in run["real"]["logs"] if log["node"] == "setup-1"], [1])
         self.pipeline(2, "setup.command=[exit, 4]")
         self.assertRegex(self.text, r"(?s)setup-1 exited with code 4.*creating tables")
+
+    def service(self, code, *settings):
+        (self.folder / "service.yaml").write_text(SERVICE)
+        return self.wavetank(code, "test", "service.yaml", "--longest-error", "6s", "-j", "2",
+                             *(f"--set={each}" for each in settings))["runs"][-1]
+
+    def test_an_http_service_may_fail_requests_but_not_acknowledge_them_early(self):
+        self.service(0)
+        run = self.service(1, "workers.command=[api, reply, produce]")
+        self.assertEqual(run["real"]["cause"]["pattern"], "early-reply")
+        self.assertNotIn("hunter", (self.folder / run["reproducer"]).read_text())
+        self.wavetank(1, "test", run["reproducer"])
+
+    def test_a_dual_write_is_found(self):
+        run = self.service(1, "workers.command=[api, store, produce, reply]", "outputs={rows: {file: rows}}",
+                           'services={store: {command: [store, "${WAVETANK_SHARED}/rows"], port: 5432}}')
+        self.assertEqual(run["real"]["cause"]["pattern"], "dual-write")
+        self.assertIn("is in rows, but not in orders", run["real"]["cause"]["story"])
+
+    def test_requests_must_succeed_before_and_after_a_fault(self):
+        self.service(2, "workers.command=[api, store, reply]")
+        self.assertIn("got status 503 before any fault", self.text)
+        run = self.service(1, "faults=[{at: 3s, kill: workers, permanent: true}]")
+        self.assertEqual(run["outcome"], "not_converged")
+
+    def test_preloaded_inputs_are_complete_before_the_others_begin(self):
+        (self.folder / "table.jsonl").write_text('{"id":5000}\n')
+        table = "file: table.jsonl, records: 20, unique: id, preload: true"
+        (self.folder / "copier.yaml").write_text(
+            SERVICE + f'  topic: {{{table}}}\n  posted: {{{table}, http: "http://worker:8080/"}}\n')
+        run = self.plan(0, "{at: 3100ms, kill: workers, restart_after: 1s}", "--keep", "kept")
+        lines = map(json.loads, gzip.decompress((self.folder / run["real"]["record"]).read_bytes()).splitlines())
+        self.assertEqual({(line["input"]["topic"], line["input"]["acknowledged_ns"] < 0) for line in lines
+                          if "input" in line}, {("topic", True), ("posted", True), ("orders", False)})
+        self.assertEqual(run["counts"]["output_records"], 80)
 
     def test_a_run_depends_on_nothing_but_its_world(self):
         fault = "{on: {message: ProduceResponse, to: workers, nth: 3}, pause: here, for: 5s}"

@@ -1,0 +1,17 @@
+// The inputs of a scenario that are HTTP requests or commands: their servers, their bytes and their mistakes.
+#pragma once
+
+#include <vector>
+
+#include "real/application/spec.h"
+#include "real/application/validation.h"
+
+namespace wavetank::real {
+
+/// Of the keys for requests and for `preload`.
+std::vector<SpecMistake> request_mistakes(const ApplicationSpec& spec, const InputSpec& input);
+
+/// Fills in Setup::requests, and gives each server the port of its URL. `spec` must have no mistakes.
+void add_request_inputs(const ApplicationSpec& spec, Setup& setup);
+
+}  // namespace wavetank::real

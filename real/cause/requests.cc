@@ -1,0 +1,96 @@
+// Why an HTTP request lacks a result. A pattern needs proof that the server itself did not complete a write.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <set>
+
+#include "real/cause/known_patterns.h"
+#include "real/cause/patterns.h"
+
+namespace wavetank::real {
+namespace {
+
+/// A producer may send a record this long after the server has replied.
+constexpr Duration kSendAfterReply = 5_s;
+
+/// What the process that took a request did from then on.
+struct RequestHandling {
+  RequestHandling(const Trail& trail, const InputRequest& request) {
+    const Calls& calls = trail.calls();
+    Incarnation server{request.server};
+    for (const ProcessEvent& event : calls.record().events)
+      if (event.node == server.node && event.kind == ProcessEvent::Kind::kStarted && event.at <= request.began)
+        ++server.number;
+    const Time until = std::min(request.ended, calls.record().ending.ended) + kSendAfterReply;
+    if (const ProcessEvent* const own = calls.end_of(server); own != nullptr && own->at <= until) end = own;
+    stores = service_calls(calls, server, {request.began, request.ended});
+    const std::vector<RecordedNode>& nodes = calls.record().header.nodes;
+    for (const Batch& batch : calls.batches()) {
+      const Call& call = *batch.call;
+      if (nodes[call.by.node].role == nodes[server.node].role) topics.insert(batch.partition.topic);
+      if (call.by != server || call.sent() < request.began) continue;
+      produced |= batch.accepted();
+      delivered |= batch.accepted() && trail.result().expected && batch.holds(*trail.result().expected);
+      if (failed == nullptr && !batch.accepted() && call.sent() <= until) failed = &batch;
+    }
+  }
+
+  const ProcessEvent* end = nullptr;
+  std::vector<const Call*> stores;  ///< its calls to services until it replied
+  std::set<std::string> topics;     ///< that its program ever wrote
+  const Batch* failed = nullptr;
+  bool produced = false;   ///< a broker has accepted any of its records
+  bool delivered = false;  ///< and among them the lost one
+};
+
+}  // namespace
+
+void tell_request(const Calls& calls, const InputEntry& input, Story& story) {
+  const InputRequest request = input.request.value_or(InputRequest());
+  if (request.ended == Time::never()) return;
+  const std::string outcome = input.error.empty() ? "was acknowledged" : input.error;
+  const bool served = request.server < calls.record().header.nodes.size();
+  story.say(fmt::format("{} took {} at {}, which {}.", served ? calls.name(request.server) : "The input's command",
+                        place_text(input), to_string(request.began, 3), outcome));
+  if (served) story.note(request.began, request.server, "takes " + place_text(input));
+  if (served && input.error.empty()) story.note(request.ended, request.server, "acknowledges the request");
+}
+
+Explanation explain_lost_request(const Trail& trail) {
+  const Calls& calls = trail.calls();
+  const InputEntry& input = trail.input();
+  if (!trail.is(DamagedResult::Kind::kLost) || !trail.names_input() || !input.request ||
+      input.request->server >= calls.record().header.nodes.size())
+    return std::nullopt;
+  const RequestHandling handling(trail, *input.request);
+  const std::string& lacking = trail.result().output;
+  const bool acknowledged = input.acknowledged != Time::never();
+  const bool interrupted = handling.end != nullptr || handling.failed != nullptr || !acknowledged;
+  const bool unsent = handling.topics.contains(lacking) ? !handling.delivered : !handling.produced;
+  const std::vector<TracedResult>& results = trail.evidence().results;
+  const auto kept = std::ranges::find_if(results, [&](const TracedResult& each) {
+    if (each.input != trail.result().inputs.front() || each.output.topic == lacking) return false;
+    return each.output.partition < 0
+               ? unsent && !handling.stores.empty()
+               : handling.topics.contains(each.output.topic) && !trail.is_in_topic() && !acknowledged;
+  });
+  if (handling.topics.empty() || !interrupted || (kept == results.end() && !(acknowledged && unsent)))
+    return std::nullopt;
+  const std::string& name = calls.name(input.request->server);
+  Story story(calls, {});
+  tell_request(calls, input, story);
+  story.show(handling.stores.empty() ? nullptr : handling.stores.back())
+      .show(handling.failed, true)
+      .show(handling.end, true);
+  story.say(kept == results.end() ? fmt::format("Its result is not in {}.", lacking)
+                                  : fmt::format("Its result is in {}, but not in {}.", kept->output.topic, lacking));
+  if (handling.failed != nullptr)
+    story.say(fmt::format("A Produce of {} to {} {}.", name, partition_name(handling.failed->partition),
+                          failure_text(*handling.failed)));
+  if (handling.end != nullptr)
+    story.say(fmt::format("{} {} at {}, and no process made up for the missing write.", name,
+                          ending_text(*handling.end), to_string(handling.end->at, 3)));
+  return story.as(kept == results.end() ? kEarlyReply : kDualWrite);
+}
+
+}  // namespace wavetank::real

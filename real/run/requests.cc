@@ -1,0 +1,199 @@
+// A request waits until an instance accepts its connection, as behind a load balancer. An outage therefore uses up no
+// input, and leaves only the requests that were in flight with an unknown outcome.
+#include "real/run/requests.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "env/check.h"
+#include "env/counted.h"
+#include "env/escape.h"
+#include "io/output_file.h"
+
+namespace wavetank::real {
+namespace {
+
+constexpr Duration kReconnectPause = 100_ms;
+constexpr Duration kShortestRequestBackoff = 250_ms;
+constexpr Duration kLongestRequestBackoff = 2_s;
+constexpr size_t kLongestKeptReply = 64 << 10;
+constexpr size_t kQuotedReplyBytes = 200;
+constexpr std::string_view kEndOfHttpHeader = "\r\n\r\n";
+
+/// The status of the final reply, or "" if that has not come. Removes interim replies such as 103.
+std::string final_http_status(std::string& received) {
+  for (size_t end = 0;
+       received.starts_with("HTTP/1.") && (end = received.find(kEndOfHttpHeader)) != std::string::npos;) {
+    if (received[9] != '1') return received.substr(9, 3);
+    received.erase(0, end + kEndOfHttpHeader.size());
+  }
+  return {};
+}
+
+std::string quoted_reply(std::string_view text) {
+  text = text.substr(0, text.find_last_not_of(" \r\n") + 1);
+  return text.empty() ? "" : fmt::format(" (\"{}\")", escape::excerpt(text, kQuotedReplyBytes));
+}
+
+std::string http_failure(std::string& received, const std::string& without_reply) {
+  const std::string status = final_http_status(received);
+  if (status.empty()) return without_reply + quoted_reply(received);
+  return "got status " + status +
+         quoted_reply(received.substr(received.find(kEndOfHttpHeader) + kEndOfHttpHeader.size()));
+}
+
+}  // namespace
+
+RequestSender::RequestSender(Site& site)
+    : site_(site), node_(site.setup.roster.nodes_of("client").at(0)), connections_(site.setup.requests.size()) {
+  for (const RequestSetup& input : site.setup.requests) streams_.push_back({input.name, Stream::Kind::kInput});
+}
+
+bool RequestSender::take(const InputRecord& record, InputEntry& entry) {
+  const auto stream = std::ranges::find(streams_, record.topic, &Stream::name);
+  if (stream == streams_.end()) return false;
+  const auto input = static_cast<size_t>(stream - streams_.begin());
+  entry.partition = -1 - record.partition;
+  entry.offset = offsets_[{input, record.partition}]++;
+  stream->records.push_back({.partition = entry.partition, .offset = entry.offset, .value = record.value});
+  entry.request = InputRequest{stream->records.size()};
+  // A node runs one command at a time.
+  Client& client = site_.setup.requests[input].encode ? clients_[{input, record.partition}] : clients_[{0, -1}];
+  client.queue.push_back({input, site_.recorder.record().input.size(), record.value.value_or("")});
+  return true;
+}
+
+InputRequest& RequestSender::request_of(const Client& client) {
+  std::optional<InputRequest>& request = entry_of(client).request;
+  CHECK(request.has_value(), "only requests are queued");
+  return *request;
+}
+
+bool RequestSender::idle() const {
+  return std::ranges::all_of(clients_, [](const auto& each) { return each.second.queue.empty(); });
+}
+
+void RequestSender::describe_waiting(Survey& survey) const {
+  size_t waiting = 0;
+  std::string trouble;
+  for (const auto& [key, client] : clients_) {
+    if (client.queue.empty()) continue;
+    waiting += client.queue.size();
+    survey.awaited_server = client.server;
+    if (!client.trouble.empty()) trouble = ", and the latest " + client.trouble;
+  }
+  if (waiting > 0)
+    survey.waiting_requests = fmt::format("it has not taken {}{}", quantity(waiting, "request"), trouble);
+}
+
+void RequestSender::poll() {
+  if (!first_failure_.empty() &&
+      std::ranges::none_of(site_.recorder.record().faults.ledger, &faults::LedgerEntry::started))
+    site_.fail(first_failure_, failed_server_);
+  for (auto& [key, client] : clients_) {
+    if (client.busy || client.queue.empty()) continue;
+    if (const Duration wait = client.next_attempt - site_.world.loop.now(); wait > 0_s) {
+      site_.wake_at(site_.now() + wait);
+      continue;
+    }
+    client.busy = true;
+    client.received.clear();
+    site_.setup.requests[client.queue.front().input].encode ? connect(client) : run_command(client);
+  }
+}
+
+/// The connection begins inside the server's node, because many servers listen only on their loopback address.
+void RequestSender::connect(Client& client) {
+  const size_t input = client.queue.front().input;
+  const std::vector<NodeId> servers = site_.setup.roster.nodes_of(site_.setup.requests[input].role);
+  const NodeId server = client.server = servers[connections_[input]++ % servers.size()];
+  const auto connected = [this, &client](const SocketPointer& socket) {
+    if (socket) return send(client, socket);
+    client.busy = false;
+    client.trouble = "found no server";
+    client.next_attempt = site_.world.loop.now() + kReconnectPause;
+    site_.wake_at(site_.now());
+  };
+  if (!site_.activity().process(server).ready || site_.cluster.is_cut(node_, server) ||
+      site_.cluster.is_cut(server, node_))
+    return connected(nullptr);
+  site_.world.sockets.connect({server, "127.0.0.1", site_.setup.role_of(server)->port}, connected);
+}
+
+void RequestSender::send(Client& client, const SocketPointer& socket) {
+  const Queued& next = client.queue.front();
+  const RequestSetup& input = site_.setup.requests[next.input];
+  InputRequest& request = request_of(client);
+  request.server = client.server;
+  request.began = site_.now();
+  socket->write(input.encode(next.value), [] {});
+  read_reply(client, socket, next.entry);
+  site_.world.loop.call_at(site_.world.loop.now() + input.timeout, [this, &client, &input, entry = next.entry,
+                                                                    open = std::weak_ptr<Socket>(socket)] {
+    if (awaits(client, entry))
+      conclude(client, http_failure(client.received, "timed out after " + format_option(input.timeout)));
+    if (const SocketPointer own = open.lock()) own->reset();
+  });
+}
+
+/// Reads on after an acknowledgement, because a server may cancel the work of a client that has left.
+void RequestSender::read_reply(Client& client, const SocketPointer& socket, size_t entry) {
+  socket->read([this, &client, socket, entry](std::string_view bytes) {
+    if (!bytes.empty()) read_reply(client, socket, entry);
+    if (!awaits(client, entry)) return;
+    if (client.received.size() < kLongestKeptReply) client.received += bytes;
+    if (final_http_status(client.received).starts_with('2')) return conclude(client, "");
+    if (bytes.empty()) conclude(client, http_failure(client.received, "lost its connection"));
+  });
+}
+
+void RequestSender::run_command(Client& client) {
+  const Queued& next = client.queue.front();
+  const RequestSetup& input = site_.setup.requests[next.input];
+  const std::string path = site_.world.sandbox.folder / "request.txt";
+  if (const Result<void> written = io::write_file(path, next.value + "\n"); !written) abandon(written.error().message);
+  std::unique_ptr<NodeProcess>& process = commands_[next.input];
+  if (!process) {
+    Command command = input.command;
+    command.arguments.insert(command.arguments.begin(), {"/bin/sh", "-c", R"(exec "$@" <"$0")", path});
+    const auto printed = [&client](std::string_view bytes) {
+      client.received += bytes;
+      client.received.erase(0, client.received.size() - std::min(client.received.size(), kQuotedReplyBytes));
+    };
+    const auto exited = [this, &client, &input](const ProcessEnding& ending) {
+      const bool late = site_.now() >= request_of(client).began + input.timeout;
+      const std::string how = late ? "timed out after " + format_option(input.timeout) : ending.text;
+      conclude(client, ending.success ? "" : how + quoted_reply(client.received));
+    };
+    process = site_.world.processes.create(site_.setup.roster.nodes[node_],
+                                           {std::move(command), site_.variables(), printed, exited});
+  }
+  request_of(client).began = site_.now();
+  process->start();
+  site_.world.loop.call_at(site_.world.loop.now() + input.timeout, [&client, &process, entry = next.entry] {
+    if (awaits(client, entry)) process->signal(NodeProcess::Signal::kKill);
+  });
+}
+
+void RequestSender::conclude(Client& client, const std::string& error) {
+  InputEntry& entry = entry_of(client);
+  InputRequest& request = request_of(client);
+  request.ended = site_.now();
+  entry.error = client.trouble = error;
+  client.backoff =
+      error.empty() ? 0_s : std::clamp(client.backoff * 2, kShortestRequestBackoff, kLongestRequestBackoff);
+  client.next_attempt = site_.world.loop.now() + client.backoff;
+  client.busy = false;
+  if (error.empty()) {
+    entry.acknowledged = request.ended;
+    ++acknowledged_;
+  } else if (first_failure_.empty()) {
+    first_failure_ = fmt::format("request {} of {} {} before any fault; its record is {}", request.number, entry.topic,
+                                 error, escape::excerpt(client.queue.front().value, kQuotedReplyBytes));
+    failed_server_ = request.server;
+  }
+  client.queue.pop_front();
+}
+
+}  // namespace wavetank::real

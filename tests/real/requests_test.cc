@@ -1,0 +1,136 @@
+// The laws of the verdict on input by requests, on generated outcomes; and the URLs that an input may have.
+#include <fmt/format.h>
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <array>
+#include <random>
+
+#include "real/application/request_input.h"
+#include "real/application/verdict.h"
+
+namespace wavetank::real {
+namespace {
+
+/// A request has four results: a row, an event, and two items in a third output.
+constexpr unsigned kAllResults = 15;
+struct RequestFate {
+  bool acknowledged = true;
+  unsigned results = kAllResults;  ///< a bit for each
+  bool event_repeated = false;
+};
+using RequestFates = std::array<RequestFate, 9>;
+enum class Totals : uint8_t { kNone, kTable, kUpdates, kInEvents };
+
+void add_request(Record& record, Stream& input, const std::string& value, bool acknowledged) {
+  const int64_t offset = std::ssize(record.input);
+  input.records.push_back({.partition = -1, .offset = offset, .value = value});
+  record.input.push_back({.topic = input.name,
+                          .acknowledged = acknowledged ? Time{} : Time::never(),
+                          .offset = offset,
+                          .request = InputRequest{input.records.size(), 0, Time{offset}, Time{offset}}});
+}
+
+std::vector<Stream> outputs_of_requests(const RequestFates& fates, Totals totals) {
+  std::vector<Stream> all{{"rows", Stream::Kind::kRows}, {"events"}, {"items", Stream::Kind::kRows}};
+  Stream sums{"sums", totals == Totals::kTable ? Stream::Kind::kRows : Stream::Kind::kTopic};
+  std::array<size_t, 2> sum{};
+  for (size_t i = 0; i < fates.size(); ++i) {
+    const std::string who = fmt::format("c{}", i % 2);
+    if (fates[i].results != 0) sum.at(i % 2) += 500 + i;
+    if (fates[i].results != 0 && totals == Totals::kUpdates)
+      sums.records.push_back({.key = who, .value = fmt::format(R"({{"total": {}}})", sum.at(i % 2))});
+    for (unsigned part = 0; part < 4; ++part) {
+      const bool event = part == 1;
+      StoredRecord result{
+          .value =
+              fmt::format(R"({{"order": "o-{}", "part": "p{}"{}}})", i, part,
+                          event && totals == Totals::kInEvents ? fmt::format(R"(, "total": {})", sum.at(i % 2)) : "")};
+      if (event) result.key = who;
+      std::vector<StoredRecord>& records = all[std::min(part, 2U)].records;
+      if ((fates[i].results >> part & 1) != 0)
+        records.insert(records.end(), event && fates[i].event_repeated ? 2 : 1, result);
+    }
+  }
+  for (size_t who = 0; who < 2 && totals == Totals::kTable; ++who)
+    sums.records.push_back({.value = fmt::format(R"({{"who": "c{}", "total": {}}})", who, sum.at(who))});
+  if (!sums.records.empty()) all.push_back(sums);
+  return all;
+}
+
+Verdict worst_verdict_on(const Record& record) {
+  scenarios::RunResult run;
+  judge_by_reference({.outputs = {{"rows", "exactly_once"}}}, record, true, run);
+  for (const Verdict verdict : {Verdict::kViolated, Verdict::kWaived})
+    if (std::ranges::count(run.findings, verdict, &Finding::verdict) != 0) return verdict;
+  return Verdict::kHolds;
+}
+
+Record record_of_requests(const RequestFates& fates, Totals totals = Totals::kNone, Record record = {}) {
+  Stream input{"orders", Stream::Kind::kInput};
+  for (size_t i = 0; i < fates.size(); ++i)
+    add_request(record, input, fmt::format(R"({{"id": "o-{}", "who": "c{}", "cents": {}}})", i, i % 2, 500 + i),
+                fates[i].acknowledged);
+  record.streams.push_back(input);
+  for (const uint32_t run : {0U, 1U, 2U})
+    for (Stream& stream : outputs_of_requests(run == 0 ? fates : RequestFates(), totals))
+      record.streams.emplace_back(std::move(stream)).reference = run;
+  return record;
+}
+
+TEST(Requests, an_acknowledged_one_has_all_results_a_failed_one_all_or_none_and_its_aggregates_are_inconclusive) {
+  for (unsigned seed = 0; seed < 120; ++seed) {
+    SCOPED_TRACE(seed);
+    std::mt19937 random(seed);
+    const auto totals = static_cast<Totals>(seed % 2 == 0 ? 0 : 1 + random() % 3);
+    RequestFates fates;
+    for (size_t i = 0; i + 1 < fates.size(); ++i) {
+      const bool acknowledged = random() % 4 != 0;
+      fates[i] = {acknowledged, acknowledged || random() % 2 == 0 ? kAllResults : 0, random() % 5 == 0};
+    }
+    const bool certain = totals == Totals::kNone || std::ranges::all_of(fates, &RequestFate::acknowledged);
+    EXPECT_EQ(worst_verdict_on(record_of_requests(fates, totals)), certain ? Verdict::kHolds : Verdict::kWaived);
+    RequestFate& victim = fates[random() % fates.size()];
+    victim.results =
+        static_cast<unsigned>(victim.acknowledged ? random() % kAllResults : 1 + random() % (kAllResults - 1));
+    EXPECT_EQ(worst_verdict_on(record_of_requests(fates, totals)), Verdict::kViolated);
+  }
+}
+
+TEST(Requests, a_server_that_refuses_everything_after_a_fault_does_not_pass) {
+  RequestFates fates;
+  std::fill(fates.begin() + 4, fates.end(), RequestFate{false, 0});
+  EXPECT_EQ(worst_verdict_on(record_of_requests(fates)), Verdict::kWaived);
+}
+
+TEST(Requests, a_join_is_not_blamed_for_the_results_that_need_a_failed_request) {
+  Record customers{.streams = {{"customers", Stream::Kind::kInput}}};
+  add_request(customers, customers.streams[0], R"({"name": "c0"})", false);
+  add_request(customers, customers.streams[0], R"({"name": "c1"})", true);
+  RequestFates fates;
+  for (size_t i = 0; i < fates.size(); i += 2) fates[i].results = 0;
+  EXPECT_EQ(worst_verdict_on(record_of_requests(fates, Totals::kNone, customers)), Verdict::kWaived);
+  fates[1].results = 0;
+  EXPECT_EQ(worst_verdict_on(record_of_requests(fates, Totals::kNone, customers)), Verdict::kViolated);
+}
+
+TEST(Requests, a_url_names_a_process_of_the_scenario_and_takes_fields_of_the_record) {
+  ApplicationSpec spec{.inputs = {{.name = "orders", .method = "PUT", .http_headers = {"X-Shop: 1"}}}};
+  InputSpec& input = spec.inputs[0];
+  for (const char* url : {"localhost:8080", "https://localhost:8080/", "http://localhost/", "http://api:8080/"}) {
+    input.http = url;
+    EXPECT_EQ(request_mistakes(spec, input).size(), 1U) << url;
+  }
+  input.http = "http://localhost:8080/orders/{id}";
+  EXPECT_TRUE(request_mistakes(spec, input).empty());
+  real::Setup setup{.roles = {{"worker"}}};
+  add_request_inputs(spec, setup);
+  EXPECT_EQ(setup.roles[0].port, 8080);
+  EXPECT_EQ(
+      setup.requests.at(0).encode(R"({"id":"a/{b}"})"),
+      "PUT /orders/a%2F%7Bb%7D HTTP/1.1\r\nHost: localhost:8080\r\nContent-Type: application/json\r\nX-Shop: 1\r\n"
+      "Content-Length: 14\r\nConnection: close\r\n\r\n{\"id\":\"a/{b}\"}");
+}
+
+}  // namespace
+}  // namespace wavetank::real

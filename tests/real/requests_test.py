@@ -1,0 +1,49 @@
+#!/usr/bin/env python3
+"""The examples with input by HTTP, on real servers. Usage: requests_test.py PROGRAM [TEST…].
+
+`./dev real --applications` runs it.
+"""
+
+import json
+import os
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+PROGRAM = os.path.abspath(sys.argv[1])
+EXAMPLES = Path(__file__).resolve().parents[2] / "examples/real"
+KILL = "kill: here, restart_after: 500ms"
+
+
+class RequestsTest(unittest.TestCase):
+    def last_run(self, code, example, *settings):
+        folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        done = subprocess.run([PROGRAM, "test", EXAMPLES / example / "scenario.yaml", "--json", "run.json",
+                               *(f"--set={each}" for each in settings)],
+                              cwd=folder, text=True, capture_output=True, check=False)
+        self.assertEqual(done.returncode, code, done.stdout + done.stderr)
+        return json.loads((folder / "run.json").read_text())["runs"][-1]
+
+    def test_the_search_finds_the_dual_write(self):
+        self.assertEqual(self.last_run(1, "dual-write")["real"]["cause"]["pattern"], "dual-write")
+
+    def test_the_outbox_survives_a_kill_after_each_of_its_writes(self):
+        run = self.last_run(0, "outbox", "inputs.requests.records=100", f"""faults=[
+            {{on: {{message: service.reply, to: api, nth: 5}}, {KILL}}},
+            {{on: {{message: ProduceResponse, to: relay, nth: 5}}, {KILL}}},
+            {{on: {{message: OffsetCommit, by: billing, nth: 8}}, {KILL}}}]""")
+        self.assertIn("not acknowledged, of which 1 left results", " ".join(run["caveats"]))
+
+    def test_a_command_that_fails_during_an_outage_needs_no_results(self):
+        insert = ("WITH o AS (INSERT INTO orders SELECT * FROM json_populate_record(null::orders, '$(cat)') "
+                  "RETURNING *) INSERT INTO outbox (id, event) SELECT id, to_json(o) FROM o")
+        command = json.dumps(["sh", "-c", f'psql -X -h localhost -U shop postgres -c "{insert}"'])
+        run = self.last_run(0, "outbox", "inputs.requests.records=30", 'inputs.requests.http=""',
+                            f"inputs.requests.command={command}", "faults=[{at: 2s, kill: postgres, restart_after: 1s}]")
+        self.assertIn("not acknowledged", " ".join(run["caveats"]))
+
+
+if __name__ == "__main__":
+    unittest.main(argv=sys.argv[:1] + sys.argv[2:])
