@@ -2,7 +2,7 @@
 
 real_packages=('default-jdk-headless|openjdk-17-jdk-headless|openjdk-21-jdk-headless' maven iproute2 python3-pip)
 # The makers' packages on PyPI.
-real_python_clients=(confluent-kafka==2.16.2 psycopg2-binary==2.9.13)
+real_python_clients=('confluent-kafka[avro]==2.16.2' psycopg2-binary==2.9.13 pymysql==1.2.4 pymongo==4.20.3 redis==8.2.1)
 # For the Go clients, which need a newer Go than Debian has.
 go_version=1.26.8
 
@@ -34,6 +34,14 @@ with_real_examples() {
       mvn --batch-mode -f "examples/real/$example/pom.xml" compile dependency:copy-dependencies || return 1
   done
   step "building the example spring-boot" mvn --batch-mode -f examples/real/spring-boot/pom.xml package
+}
+
+# Debian has no MongoDB.
+with_mongodb() {
+  PATH=$PATH:$PWD/build/real/mongodb/bin
+  command -v mongod >/dev/null && command -v mongoexport >/dev/null && return
+  command -v micromamba >/dev/null || { say "Install mongod and mongoexport, or micromamba to get them." >&2; return 1; }
+  step "installing MongoDB" micromamba create -y -p "$PWD/build/real/mongodb" -c conda-forge mongodb=8.3.7 mongo-tools=100.13.0
 }
 
 # A short budget ends within the standard set, which is inconclusive.
@@ -156,7 +164,7 @@ real() {
     --short) real_short; return ;;
     --plans) fidelity --measure; return ;;
     --clients) real_clients "${@:2}"; return ;;
-    --applications) need postgresql || return ;;
+    --applications) need postgresql mariadb-server-core mariadb-client-core redis-server || return ;;
     *) usage; return 2 ;;
   esac
   # shellcheck disable=SC2154 # ./dev sets packages
@@ -167,6 +175,8 @@ real() {
     for example in examples/real/{stock/*,spring-boot/scenario,postgres-http/scenario}.yaml; do
       step "the application of $example" has_no_failure "$program" test "$example" --failures '' --budget 5min || status=1
     done
+    with_mongodb || status=1
+    step "stores and the schema registry" python3 -B tests/real/real_stores_test.py "$program" || status=1
     return "$status"
   elif (($#)); then
     python3 -B tests/real/measure.py "$program" "${1#--}" "${@:2}"

@@ -7,11 +7,11 @@
 #include <bit>
 #include <cmath>
 
+#include "real/application/schema_registry.h"
+
 namespace wavetank::real {
 namespace {
 
-/// A schema registry's serializers put a zero byte and the schema's id before the value.
-constexpr size_t kRegistryPrefix = 5;
 constexpr int kDeepestProtobuf = 32;
 /// Larger numbers are legal, but more likely to be other bytes that resemble a message.
 constexpr uint64_t kLargestFieldNumber = 10'000;
@@ -96,7 +96,7 @@ bool holds_protobuf(const std::vector<const Stream*>& examples) {
   bool binary = false;
   for (const Stream* stream : examples)
     for (const StoredRecord& record : stream->records) {
-      if (!record.value) continue;
+      if (!record.value || record.decoded_value) continue;
       const std::optional<Fields> fields = protobuf_value(*record.value);
       if (!fields) return false;
       binary |= !fields->empty() &&
@@ -137,12 +137,14 @@ Fields RecordDecoder::decode_value(std::string_view value) const {
 }
 
 Fields RecordDecoder::decode(const StoredRecord& record) const {
-  Fields fields = record.value ? decode_value(*record.value) : Fields();
+  Fields fields = record.decoded_value ? split_value(*record.decoded_value)
+                  : record.value       ? decode_value(*record.value)
+                                       : Fields();
   Fields outer;
   if (record.key && kind_ == Stream::Kind::kCalls)
     add_request_parts(*record.key, outer);
   else if (record.key)
-    outer[kKeyField] = scalar_value(*record.key);
+    outer[kKeyField] = scalar_value(record.decoded_key.value_or(*record.key));
   for (const scenarios::ClientFact& header : record.headers) {
     const auto [field, added] = outer.try_emplace(kHeaderPrefix + header.name, scalar_value(header.value));
     if (!added) field->second.text += ", " + scalar_value(header.value).text;

@@ -8,18 +8,18 @@
 
 #include "real/application/hops.h"
 #include "real/application/http_endpoint.h"
+#include "real/application/registry_service.h"
 #include "real/application/request_input.h"
 #include "real/application/sample.h"
 #include "real/application/schemas.h"
+#include "real/application/stores.h"
 #include "real/application/validation.h"
 #include "real/application/verdict.h"
 #include "real/judge/client_facts.h"
 #include "real/progress/obstacles.h"
 #include "real/run/problems.h"
-#include "real/run/tables.h"
 #include "scenarios/text/reader.h"
 #include "scenarios/text/real_section.h"
-#include "verify/sources/database.h"
 #include "wavetank/system.h"
 
 namespace wavetank::real {
@@ -109,7 +109,7 @@ class ApplicationExperiment final : public Experiment {
                                                            service.ready,
                                                            static_cast<uint16_t>(service.port),
                                                            aliases_of(service)});
-      if (service.http) role.http = {service.status, service.reply};
+      if (service.command.empty()) role.http = {service.status, service.reply};
     }
     add_programs(setup);
     add_request_inputs(spec_, setup);
@@ -146,17 +146,12 @@ class ApplicationExperiment final : public Experiment {
   }
 
   std::vector<std::unique_ptr<Output>> other_outputs(Site& site) const override {
-    std::vector<std::unique_ptr<Output>> outputs;
-    for (const RoleSetup& role : site.setup.roles)
-      if (role.http) outputs.push_back(http_endpoint(site, role));
-    for (const OutputSpec& output : spec_.outputs) {
-      if (!output.file.empty())
-        outputs.push_back(std::make_unique<PolledRows>(site, output.name, shared_path(output.file), ""));
-      if (!output.database.empty())
-        outputs.push_back(std::make_unique<PolledRows>(
-            site, output.name,
-            verify::is_postgres_address(output.database) ? output.database : shared_path(output.database),
-            output.query.empty() ? output.name : output.query));
+    std::vector<std::unique_ptr<Output>> outputs = store_outputs(site, scenario());
+    const auto stores = std::ssize(outputs);
+    for (const ServiceSpec& service : spec_.services) {
+      const RoleSetup& role = *std::ranges::find(site.setup.roles, service.name, &RoleSetup::role);
+      if (service.http) outputs.insert(outputs.end() - stores, http_endpoint(site, role));
+      if (service.schema_registry) outputs.insert(outputs.begin(), registry_service(site, role, spec_));
     }
     return outputs;
   }

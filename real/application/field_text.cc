@@ -4,11 +4,14 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cstdlib>
 #include <nlohmann/json.hpp>
 #include <vector>
 
 #include "oracle/events/csv_records.h"
 #include "oracle/events/json_text.h"
+#include "real/application/schema_registry.h"
+#include "verify/sources/avro_schema.h"
 
 namespace wavetank::real {
 namespace {
@@ -55,6 +58,11 @@ void visit_json_scalars(std::string_view json, const Visit& visit) {
 }  // namespace
 
 void FieldPlace::replace(std::string& record, std::string_view value) const {
+  if (syntax == Syntax::kAvroString)
+    return void(record.replace(begin, size, verify::encode_avro_long(std::ssize(value)).append(value)));
+  if (syntax == Syntax::kAvroInteger)
+    return void(
+        record.replace(begin, size, verify::encode_avro_long(std::strtoll(std::string(value).c_str(), nullptr, 10))));
   const bool json = syntax == Syntax::kJsonString;
   const char mark = json ? '\\' : escape;
   std::string spelled;
@@ -69,7 +77,6 @@ void FieldPlace::replace(std::string& record, std::string_view value) const {
 }
 
 std::string_view json_of_record(std::string_view record) {
-  constexpr size_t kRegistryPrefix = 5;  // a zero byte and the schema's id
   if (record.starts_with('\0') && record.size() > kRegistryPrefix) record.remove_prefix(kRegistryPrefix);
   record = event_files::skip_json_blanks(record);
   if (!record.starts_with('{') && !record.starts_with('[')) return {};

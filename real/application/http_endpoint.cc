@@ -18,8 +18,11 @@ void serve_http(const SocketPointer& socket, const std::shared_ptr<HttpSession>&
 
 class HttpEndpoint final : public Output, public BuiltInServer {
  public:
-  HttpEndpoint(Site& site, const RoleSetup& role)
-      : site_(site), setup_(role.http.value_or(HttpSetup())), calls_{role.role, Stream::Kind::kCalls} {
+  HttpEndpoint(Site& site, const RoleSetup& role, HttpSession::Handler handler)
+      : site_(site),
+        setup_(role.http.value_or(HttpSetup())),
+        calls_{role.role, Stream::Kind::kCalls},
+        handler_(std::move(handler)) {
     const NodeId node = site.setup.roster.nodes_of(role.role).front();
     const auto accepted = [this](const SocketPointer& socket, const Endpoint& /*peer*/) {
       serve_http(socket, std::make_shared<HttpSession>([this](StoredRecord call) { return answer(std::move(call)); }));
@@ -36,6 +39,7 @@ class HttpEndpoint final : public Output, public BuiltInServer {
  private:
   HttpSession::Reply answer(StoredRecord call) {
     if (stopped_) return {503};
+    if (handler_) return handler_(std::move(call));
     // Calls before the input, such as a health check, are no results.
     if (site_.input_began || site_.setup.backlog) {
       site_.setup.drop_other_headers(call);
@@ -50,14 +54,15 @@ class HttpEndpoint final : public Output, public BuiltInServer {
   Site& site_;
   const HttpSetup setup_;
   Stream calls_;
+  HttpSession::Handler handler_;
   std::unique_ptr<Listener> listener_;
   bool stopped_ = false;
 };
 
 }  // namespace
 
-std::unique_ptr<Output> http_endpoint(Site& site, const RoleSetup& role) {
-  return std::make_unique<HttpEndpoint>(site, role);
+std::unique_ptr<Output> http_endpoint(Site& site, const RoleSetup& role, HttpSession::Handler handler) {
+  return std::make_unique<HttpEndpoint>(site, role, std::move(handler));
 }
 
 }  // namespace wavetank::real

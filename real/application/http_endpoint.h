@@ -4,6 +4,7 @@
 #include <memory>
 #include <string>
 
+#include "real/application/http_session.h"
 #include "real/run/experiment.h"
 #include "real/run/site.h"
 
@@ -11,6 +12,7 @@ namespace wavetank::real {
 
 /// Becomes the server of the role's node in `site`, which must outlive it. Each call that it accepts is a result, with
 /// the method and the target as its key. While it is stopped, it answers 503 and records nothing.
-std::unique_ptr<Output> http_endpoint(Site& site, const RoleSetup& role);
+/// A `handler` answers in place of the role's fixed reply, and its calls are no results.
+std::unique_ptr<Output> http_endpoint(Site& site, const RoleSetup& role, HttpSession::Handler handler = {});
 
 }  // namespace wavetank::real

@@ -7,6 +7,8 @@
 #include <map>
 
 #include "env/escape.h"
+#include "real/application/registry_service.h"
+#include "real/application/sample_avro.h"
 #include "real/application/sample_fields.h"
 #include "real/application/schemas.h"
 #include "real/application/unique_ids.h"
@@ -124,7 +126,9 @@ void repeat_value(std::string& value, const OriginalRecord& original, const Samp
   place.replace(value, original.event_time->time.later_by(repetition.period_seconds * static_cast<int64_t>(round)));
 }
 
-std::string shown_input_record(const InputRecord& record) {
+std::string shown_input_record(InputRecord record, const InputSpec& input) {
+  if (auto avro = SampleAvro::read(input); avro && record.value)
+    if (const std::optional<std::string> json = avro->decode(*record.value)) record.value = "in Avro " + *json;
   std::string text = record.key ? "key " + shown_sample_bytes(*record.key) : "no key";
   for (const auto& header : record.headers) text += ", header " + shown_sample_bytes(header.first);
   if (record.timestamp_ms != 0) text += fmt::format(", timestamp {}", record.timestamp_ms);
@@ -227,7 +231,7 @@ void Sample::describe(scenarios::InputCheck& check) const {
   check.notes.push_back(remark(
       fmt::format("{} record{}, read as {}; {} will be sent to {}", sample.records.size(),
                   sample.records.size() == 1 ? "" : "s", describe_sample_format(sample.format), size(), input.name),
-      "the first: " + shown_input_record(at(0))));
+      "the first: " + shown_input_record(at(0), input)));
   if (sample.format != sample.detected)
     check.warnings.push_back(remark(
         fmt::format("warning: the file looks like {}, but each line is sent as one record",
@@ -267,7 +271,10 @@ scenarios::InputCheck check_samples(const ApplicationSpec& spec) {
   if (!samples) return {.problems = samples.error()};
   scenarios::InputCheck check;
   for (const Sample& sample : *samples) sample.describe(check);
-  if (const auto schemas = read_schemas(spec); !schemas) check.problems.push_back(schemas.error());
+  if (const auto schemas = read_schemas(spec); !schemas)
+    check.problems.push_back(schemas.error());
+  else if (const auto registry = initial_registry(spec); !registry)
+    check.problems.push_back(registry.error());
   return check;
 }
 

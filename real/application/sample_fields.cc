@@ -7,13 +7,19 @@
 #include <algorithm>
 
 #include "env/escape.h"
+#include "real/application/sample_avro.h"
 
 namespace wavetank::real {
 namespace {
 
 class SampleFieldFinder {
  public:
-  SampleFieldFinder(const InputSpec& input, const SampleFile& file) : input_(input), file_(file) {}
+  SampleFieldFinder(const InputSpec& input, const SampleFile& file, SampleAvro& avro)
+      : input_(input), file_(file), avro_(avro) {}
+
+  FieldPlace find_in_key(const std::string& key) const {
+    return avro_.find(key, input_.unique, true).value_or(avro_.find(key, "", true).value_or(id_in_key(key)));
+  }
 
   tl::expected<OriginalRecord, scenarios::Problem> find(SavedRecord saved) const {
     OriginalRecord original{std::move(saved)};
@@ -26,7 +32,7 @@ class SampleFieldFinder {
       return sample_problem(input_, original.line, "unique: the record has no Kafka key",
                             "name a field of its value, or give a dump with keys");
     if (record.key)
-      if (FieldPlace id = id_in_key(*record.key);
+      if (FieldPlace id = find_in_key(*record.key);
           input_.unique == kUniqueKey || (original.id && original.id->text == id.text))
         original.key_id = std::move(id);
     return original;
@@ -35,15 +41,22 @@ class SampleFieldFinder {
  private:
   using Found = tl::expected<void, scenarios::Problem>;
 
-  Found find_in_value(const std::string& value, OriginalRecord& original) const {
+  std::optional<FieldPlace> find_field(const std::string& value, const std::string& field) const {
+    return avro_.decode(value) ? avro_.find(value, field) : file_.find(value, field);
+  }
+
+  Found find_in_value(std::string& value, OriginalRecord& original) const {
+    if (const Result<void> encoded = avro_.encode(value); !encoded)
+      return sample_problem(input_, original.line, "the record cannot be sent as Avro: " + encoded.error().message,
+                            "write it as JSON that fits " + input_.schema);
     if (!input_.key.empty()) {
-      const std::optional<FieldPlace> key = file_.find(value, input_.key);
+      const std::optional<FieldPlace> key = find_field(value, input_.key);
       if (!key) return missing("key", input_.key, original);
       original.record.key = key->text;
     }
     // A time that advances is unique already.
     if (!input_.unique.empty() && input_.unique != kUniqueKey && input_.unique != input_.event_time) {
-      original.id = file_.find(value, input_.unique);
+      original.id = find_field(value, input_.unique);
       if (!original.id) return missing("unique", input_.unique, original);
     }
     if (input_.event_time.empty()) {
@@ -56,7 +69,7 @@ class SampleFieldFinder {
         }
       return {};
     }
-    const std::optional<FieldPlace> place = file_.find(value, input_.event_time);
+    const std::optional<FieldPlace> place = find_field(value, input_.event_time);
     if (!place) return missing("event_time", input_.event_time, original);
     const std::optional<SampleTime> time = SampleTime::parse(place->text);
     if (!time)
@@ -73,10 +86,15 @@ class SampleFieldFinder {
   Found missing(std::string_view key, const std::string& field, const OriginalRecord& original) const {
     const std::string value = original.record.value.value_or("");
     const bool json = !json_of_record(value).empty();
+    if (const std::optional<std::string> decoded = avro_.decode(value))
+      return sample_problem(input_, original.line,
+                            fmt::format("{}: the Avro record has no string, int or long '{}'", key, field),
+                            "give the path, outside any array or map, of one in " + escape::excerpt(*decoded, 200));
     if (!json && has_control_bytes(value))
       return sample_problem(input_, original.line,
                             fmt::format("{}: the value is binary, such as Avro or Protobuf, and is sent as it is", key),
-                            "use `unique: kafka.key`, or give a dump that is long enough without repetitions");
+                            "for Avro, name the `schema` that it was written with; otherwise use `unique: kafka.key`, "
+                            "or give a dump that is long enough without repetitions");
     if (!json && value.starts_with('{'))
       return sample_problem(input_, original.line, fmt::format("{}: the record is not one complete JSON object", key));
     return sample_problem(
@@ -89,16 +107,17 @@ class SampleFieldFinder {
 
   const InputSpec& input_;
   const SampleFile& file_;
+  SampleAvro& avro_;
 };
 
 /// Where keys change with their ids, a tombstone deletes the key of its own round. It takes its neighbour's time.
-void complete_tombstones(std::vector<OriginalRecord>& records) {
+void complete_tombstones(std::vector<OriginalRecord>& records, const SampleFieldFinder& finder) {
   const bool keys_change =
       std::ranges::any_of(records, [](const OriginalRecord& each) { return each.key_id.has_value(); });
   for (size_t i = 0; i < records.size(); ++i) {
     InputRecord& record = records[i].record;
     if (record.value) continue;
-    if (keys_change && record.key) records[i].key_id = id_in_key(*record.key);
+    if (keys_change && record.key) records[i].key_id = finder.find_in_key(*record.key);
     if (record.timestamp_ms <= 0 && i > 0) record.timestamp_ms = records[i - 1].record.timestamp_ms;
   }
 }
@@ -107,7 +126,9 @@ tl::expected<OriginalSample, scenarios::Problem> with_records_of(std::string_vie
   const InputSpec& input = sample.input;
   tl::expected<SampleFile, scenarios::Problem> file = split_sample(input, text, sample.format);
   if (!file) return tl::unexpected(file.error());
-  const SampleFieldFinder finder(input, *file);
+  tl::expected<SampleAvro, scenarios::Problem> avro = SampleAvro::read(input);
+  if (!avro) return tl::unexpected(avro.error());
+  const SampleFieldFinder finder(input, *file, *avro);
   for (SavedRecord& saved : file->records) {
     // Records that are not sent count only for the number of partitions.
     const bool sent = input.records == 0 || sample.records.size() < input.records;
@@ -116,7 +137,7 @@ tl::expected<OriginalSample, scenarios::Problem> with_records_of(std::string_vie
     if (!record && sent) return tl::unexpected(record.error());
     sample.records.push_back(record ? std::move(*record) : OriginalRecord{{{.partition = partition}}});
   }
-  complete_tombstones(sample.records);
+  complete_tombstones(sample.records, finder);
   for (const OriginalRecord& each : sample.records)
     if (input.keep_timestamps &&
         (each.record.timestamp_ms <= 0 || each.record.timestamp_ms > SampleTime::kLatestUnixMs))

@@ -3,22 +3,28 @@
 
 #include <vector>
 
+#include "real/application/schema_registry.h"
 #include "real/application/spec.h"
 #include "real/record/record.h"
 #include "scenarios/text/problem.h"
 
 namespace wavetank::real {
 
-/// Calls `visit` with the topic and the path of each. `spec` is an ApplicationSpec.
+/// Calls `visit` with the topic and the path of each; a registry's `schemas` have the topic "". `spec` is an
+/// ApplicationSpec.
 template <class Spec, class Visit>
 void for_each_schema(Spec& spec, const Visit& visit) {
   for (auto& input : spec.inputs)
     if (!input.schema.empty()) visit(input.name, input.schema);
   for (auto& output : spec.outputs)
     if (!output.schema.empty()) visit(output.name, output.schema);
+  for (auto& service : spec.services)
+    if (!service.schemas.empty()) visit("", service.schemas);
 }
 
 /// Fails unless each file is a valid .avsc file or a registry's saved response.
 tl::expected<std::vector<TopicSchema>, scenarios::Problem> read_schemas(const ApplicationSpec& spec);
+/// A registry with the schemas in the file that a service names as `schemas`; an empty one for "".
+tl::expected<SchemaRegistry, scenarios::Problem> read_registry(const std::string& path);
 
 }  // namespace wavetank::real

@@ -91,7 +91,8 @@ const OptionTable& input_options() {
               "Send the timestamps of the dump, or else of `event_time`, in place of the current time. They advance in "
               "each repetition."),
        option("schema", &I::schema,
-              "The .avsc file of the topic's values, so that results can be traced to Avro records."),
+              "The .avsc file of the topic's values, so that their fields can be named and traced. With the built-in "
+              "schema registry, JSON records are sent as Avro."),
        option("http", &I::http,
               "Send each record as the body of a request to this URL of a program or a service, not to a topic. "
               "`{FIELD}` in its path or query stands for a field of the record."),
@@ -136,7 +137,14 @@ const OptionTable& output_options() {
               "The topic takes records that the application gave up on. By default, its name and content show that."),
        option("database", &O::database, "Where a table is: a PostgreSQL URL, or a SQLite file below WAVETANK_SHARED."),
        option("query", &O::query, "The table or SELECT statement in `database`. The default is the output's name."),
-       option("file", &O::file, "A file below WAVETANK_SHARED that has one result on each line.")});
+       option("file", &O::file, "A file, a folder or a pattern below WAVETANK_SHARED, with one result on each line."),
+       option("command", &O::command,
+              "A program and its arguments, which print all rows of a store. No shell reads them."),
+       option("env", &O::env, "Further environment variables of `command`, each as NAME=VALUE."),
+       option("format", &O::format,
+              "The rows of `command` or `file`. `csv` and `tsv` have a header. `auto` is `jsonl` for a command, and "
+              "`lines` for a file.")
+           .one_of({"auto", "jsonl", "csv", "tsv", "lines"})});
   return table;
 }
 
@@ -154,7 +162,11 @@ const OptionTable& service_options() {
        option("http", &S::http,
               "Wavetank's own HTTP endpoint takes the place of a command, and its calls are an output."),
        option("status", &S::status, "The status of that endpoint's replies."),
-       option("reply", &S::reply, "The body of that endpoint's replies.")});
+       option("reply", &S::reply, "The body of that endpoint's replies."),
+       option("schema_registry", &S::schema_registry,
+              "It serves Confluent's API, and its schemas decode Avro topics. Without a command, Wavetank's own "
+              "registry runs."),
+       option("schemas", &S::schemas, "A file with a registry's response to `GET /schemas`, for the ids in a dump.")});
   return table;
 }
 
@@ -198,7 +210,7 @@ OutputSpec ApplicationSpec::output(const std::string& name) const {
 }
 
 bool ApplicationSpec::is_topic(const OutputSpec& output) const {
-  return output.database.empty() && output.file.empty() &&
+  return output.database.empty() && output.file.empty() && output.command.empty() &&
          std::ranges::none_of(services, [&](const ServiceSpec& each) { return each.http && each.name == output.name; });
 }
 

@@ -85,7 +85,7 @@ struct ServiceSpec {
   uint32_t status = 200;
   std::string reply = "{}";
   bool schema_registry = false;
-  std::string schemas = {};  ///< a folder; the reader resolves it against the scenario's folder
+  std::string schemas = {};  ///< a file; the reader resolves it against the scenario's folder
 };
 
 struct ApplicationSpec {

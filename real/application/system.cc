@@ -119,6 +119,8 @@ class ApplicationSystem final : public System, public scenarios::SyntaxExtension
     for (const char* key : {"inputs", "outputs"})
       if (Node* const topics = scenarios::child_node(&own, key))
         for (Node::Entry& topic : topics->entries) rebase(scenarios::child_node(&topic.value, "schema"));
+    if (Node* const services = scenarios::child_node(&own, "services"))
+      for (Node::Entry& service : services->entries) rebase(scenarios::child_node(&service.value, "schemas"));
     if (Node* const inputs = scenarios::child_node(&own, "inputs"))
       for (Node::Entry& input : inputs->entries) rebase(scenarios::child_node(&input.value, "file"));
   }
@@ -142,6 +144,12 @@ class ApplicationSystem final : public System, public scenarios::SyntaxExtension
     for_each_schema(spec, [&](const std::string& /*topic*/, std::string& path) {
       path = (reading.folder() / path).lexically_normal();
     });
+    const auto registry = std::ranges::find(spec.services, true, &ServiceSpec::schema_registry);
+    for (InputSpec& input : spec.inputs) {
+      if (registry == spec.services.end() || !input.is_topic()) continue;
+      input.registry_schemas = registry->schemas;
+      input.built_in_registry = registry->command.empty();
+    }
     if (reader.reported() == 0)
       for (const SpecMistake& mistake : mistakes_in(spec))
         reader.report(place_of_path(reading.find(""), mistake.path), mistake.message, mistake.hint);
@@ -166,7 +174,7 @@ class ApplicationSystem final : public System, public scenarios::SyntaxExtension
     } else if (option.name == "outputs") {
       write_items(option.name, output_options(), written.outputs, writer);
     } else if (option.name == "services") {
-      write_items(option.name, service_options(), spec.services, writer);
+      write_items(option.name, service_options(), written.services, writer);
     } else if (option.name == "directory") {
       if (const std::string path = writer.path_to(spec.directory);
           std::filesystem::path(path).lexically_normal() != ".")
@@ -195,6 +203,8 @@ class ApplicationSystem final : public System, public scenarios::SyntaxExtension
     for (const ProgramSpec& program : programs)
       for (const std::string& word : program.command)
         files.push_back(std::filesystem::path(spec.directory) / program.directory / word);
+    for (const OutputSpec& output : spec.outputs)
+      for (const std::string& word : output.command) files.push_back(std::filesystem::path(spec.directory) / word);
     return files;
   }
   scenarios::InputCheck check_inputs(const scenarios::Scenario& /*scenario*/) const override {

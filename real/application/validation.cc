@@ -131,8 +131,14 @@ class SpecReview {
   void check_service(const ServiceSpec& service) {
     const Path path{"services", service.name};
     check_role(path, "service");
-    if (service.http == !service.command.empty()) add(path, "a service needs either `command` or `http: true`");
-    if (service.port > UINT16_MAX || (service.port == 0 && (service.http || !service.addresses.empty())))
+    if (service.http == (!service.command.empty() || service.schema_registry))
+      add(path, "a service needs either `command` or `http: true`",
+          "a schema registry has `schema_registry: true`, with or without `command`");
+    if (!service.schemas.empty() && !service.schema_registry) add(path, "`schemas` needs `schema_registry: true`");
+    if (service.schema_registry && std::ranges::count(spec_.services, true, &ServiceSpec::schema_registry) > 1)
+      add(path, "only one service can have `schema_registry: true`");
+    if (service.port > UINT16_MAX ||
+        (service.port == 0 && (service.http || service.schema_registry || !service.addresses.empty())))
       add(path, "the service needs a `port` from 1 to 65535");
     if (service.status < 200 || service.status > 599)
       add({"services", service.name, "status"}, "status must be from 200 to 599");
@@ -149,20 +155,45 @@ class SpecReview {
     if (output.partitions != 0 && !spec_.is_topic(output)) add(path, "only a topic has `partitions`");
     if (output.partitions > kMostPartitions)
       add({"outputs", output.name, "partitions"}, fmt::format("partitions must be at most {}", kMostPartitions));
-    if (!output.database.empty() && !output.file.empty()) add(path, "an output has either `database` or `file`");
     if (!output.schema.empty() && !spec_.is_topic(output)) add(path, "only a topic has a `schema`");
-    if (!output.headers.empty() && !(output.database.empty() && output.file.empty()))
+    if (!output.headers.empty() && !(output.database.empty() && output.file.empty() && output.command.empty()))
       add(path, "only topics and HTTP calls have `headers`");
     if (!output.idempotency_key.empty() && !output.database.empty())
       add(path, "a table has no `idempotency_key`", "let its `query` select the rows that count");
     for (const std::string& name : output.ignore)
       if (std::ranges::count(output.compare, name) + std::ranges::count(output.identity, name) != 0)
         add(path, fmt::format("`ignore` leaves out '{}', which `compare` or `identity` needs", name));
+    check_store(path, output);
+  }
+
+  void check_store(const Path& path, const OutputSpec& output) {
+    if (output.command.empty() ? !output.database.empty() && !output.file.empty()
+                               : !(output.database + output.file).empty())
+      add(path, "an output has only one of `database`, `file` and `command`");
     if (!output.query.empty() && output.database.empty()) add(path, "`query` needs `database`");
-    for (const std::string& location : {output.database, output.file})
-      if (!location.empty() && !verify::is_postgres_address(location) && shared_path(location).empty())
-        add(path, "the output of an earlier run could change the verdict",
-            "give a path relative to WAVETANK_SHARED, and let the application write there");
+    if (!output.env.empty() && output.command.empty()) add(path, "`env` needs `command`");
+    if (output.format != "auto" && output.command.empty() && output.file.empty())
+      add(path, "`format` needs `command` or `file`");
+    check_pairs({"outputs", output.name, "env"}, output.env);
+    if (!output.file.empty()) check_location(path, output.file, "`file` can read only local files, by their path");
+    if (!output.database.empty() && !verify::is_postgres_address(output.database))
+      check_location(path, output.database, "`database` can read only PostgreSQL and SQLite");
+  }
+
+  void check_location(const Path& path, const std::string& location, const char* limit) {
+    if (location.starts_with("jdbc:postgresql:"))
+      add(path, "Wavetank reads PostgreSQL without JDBC",
+          "drop the prefix `jdbc:`, as in postgresql://USER@localhost:5432/NAME");
+    else if (location.starts_with("jdbc:sqlite:") || location.starts_with("sqlite:") || location.starts_with("file:"))
+      add(path, "a local file is named by its path, not by a URL",
+          "drop the prefix, and give a path relative to WAVETANK_SHARED");
+    else if (location.find(':') < location.find_first_of("/$"))
+      add(path, limit,
+          "for any other store, give the output a `command` that prints its rows as JSON lines or CSV; docs/stores.md "
+          "has recipes");
+    else if (shared_path(location).empty())
+      add(path, "the output of an earlier run could change the verdict",
+          "give a path relative to WAVETANK_SHARED, and let the application write there");
   }
 
   const ApplicationSpec& spec_;

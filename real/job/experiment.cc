@@ -98,7 +98,7 @@ class JobExperiment final : public Experiment {
     const std::string name(kExternalOutput);
     std::vector<std::unique_ptr<Output>> outputs;
     if (verify::is_postgres_address(spec.output))
-      outputs.push_back(std::make_unique<PolledRows>(site, name, spec.output, spec.query));
+      outputs.push_back(std::make_unique<PolledRows>(site, name, query_reader(site, spec.output, spec.query)));
     else if (!spec.output.empty())
       outputs.push_back(std::make_unique<SharedFiles>(site, name, spec.output));
     return outputs;

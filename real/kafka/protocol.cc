@@ -2,22 +2,41 @@
 // correlation id. Source: the Kafka protocol guide.
 #include "real/kafka/protocol.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
+#include <utility>
 
 #include "real/kafka/messages.h"
 #include "real/kafka/wire.h"
+#include "real/world/abandon.h"
 
 namespace wavetank::real {
 namespace {
 
 /// A produce request with acks=0 is never answered.
 constexpr size_t kMostUnanswered = 10'000;
+constexpr const char* kTlsHandshake = "TLS handshake";
+/// A listener without SASL answers a SaslHandshake with this error.
+constexpr int16_t kIllegalSaslState = 34;
 
 }  // namespace
+
+void require_plaintext(const Exchange& exchange, const std::string& client) {
+  const bool tls = exchange.api == kTlsHandshake;
+  if (tls || (exchange.api == "SaslHandshake" && exchange.error == kIllegalSaslState))
+    abandon(fmt::format("{} connects to Kafka with {}, but the test's brokers have neither TLS nor authentication",
+                        client, tls ? "TLS" : "SASL"),
+            "override the client's setting with `security.protocol=PLAINTEXT`, through its `env` or an argument. "
+            "Spring Boot reads SPRING_KAFKA_SECURITY_PROTOCOL, and Quarkus KAFKA_SECURITY_PROTOCOL; in KafkaJS and Go, "
+            "leave out the TLS and SASL options");
+}
 
 std::optional<std::vector<Frame>> KafkaProtocol::read(bool from_server, std::string_view bytes) {
   std::string& buffer = unfinished_[from_server ? 1 : 0];
   std::string_view rest = buffer.append(bytes);
+  // As a size, the first bytes of a TLS handshake would exceed the largest frame.
+  if (!from_server && rest.starts_with("\x16\x03")) return {{{std::exchange(buffer, {}), {.api = kTlsHandshake}}}};
   std::vector<Frame> frames;
   while (rest.size() >= 4) {
     const size_t size = size_t{4} + static_cast<uint32_t>(big_endian(rest.substr(0, 4)));

@@ -10,6 +10,9 @@
 
 namespace wavetank::real {
 
+/// Abandons the run if the exchange shows that `client` wants TLS or SASL, because it would retry without end.
+void require_plaintext(const Exchange& exchange, const std::string& client);
+
 class KafkaProtocol final : public Protocol {
  public:
   static constexpr size_t kLargestFrame = size_t{256} << 20;

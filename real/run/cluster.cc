@@ -5,6 +5,7 @@
 
 #include "env/check.h"
 #include "real/kafka/messages.h"
+#include "real/kafka/protocol.h"
 #include "real/progress/obstacles.h"
 
 namespace wavetank::real {
@@ -249,6 +250,7 @@ bool ProcessCluster::holds(NodeId from, NodeId to) const {
 
 Action ProcessCluster::decide(Frame& frame) {
   Exchange& exchange = frame.exchange;
+  require_plaintext(exchange, specs_[exchange.client].name);
   // Wavetank reads tables and sends input through the relay too, and that is no step of the application.
   if (exchange.api.empty() || specs_[exchange.client].role == "console" || specs_[exchange.client].role == "client")
     return {};

@@ -154,6 +154,7 @@ void Deployment::read_back(bool followed) {
   }
   const auto replace = [&](std::vector<Stream>& known, std::vector<Stream>& read) {
     secrets_.hide(read);
+    for (const std::unique_ptr<Output>& output : outputs_) output->decode(read);
     std::erase_if(known, [](const Stream& stream) { return stream.reference == 0; });
     std::ranges::move(read, std::back_inserter(known));
   };

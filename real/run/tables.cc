@@ -10,7 +10,8 @@
 namespace wavetank::real {
 namespace {
 
-constexpr Duration kTablePeriod = 200_ms;
+/// A server that has just started may accept connections before it answers queries.
+constexpr int kFinalReadingAttempts = 3;
 
 Result<std::string> query_text(const std::string& location, const std::string& query) {
   verify::Control control;
@@ -38,32 +39,36 @@ std::vector<std::string> lines_in(const std::string& text) {
 
 }  // namespace
 
-PolledRows::PolledRows(Site& site, std::string name, const std::string& location, std::string query)
-    : site_(site),
-      stream_{std::move(name), Stream::Kind::kRows},
-      location_(verify::is_postgres_address(location) ? location : (site.shared_folder() / location).string()),
-      query_(std::move(query)) {}
+RowReader blocking_reader(Site& site, std::function<TableRows()> read) {
+  return [&site, read = std::move(read)](const RowsRead& done) {
+    site.world.network.within(site.setup.roster.nodes_of("console").at(0),
+                              [&] { site.world.loop.offload(read, done); });
+  };
+}
+
+RowReader query_reader(Site& site, const std::string& location, const std::string& query) {
+  const std::string full =
+      verify::is_postgres_address(location) ? location : (site.shared_folder() / location).string();
+  return blocking_reader(site, [full, query] { return query_text(full, query).map(lines_in); });
+}
 
 void PolledRows::start_reading() {
   began_reading_ = site_.now();
   reading_ = true;
-  const auto read = [location = location_, query = query_]() -> Rows {
-    return (query.empty() ? contents_of(location) : query_text(location, query)).map(lines_in);
-  };
-  site_.world.network.within(site_.setup.roster.nodes_of("console").at(0),
-                             [&] { site_.world.loop.offload(read, [this](const Rows& rows) { end_reading(rows); }); });
+  reader_([this](const TableRows& rows) { end_reading(rows); });
 }
 
 void PolledRows::poll() {
   if (!reading_) site_.now() >= next_reading_ ? start_reading() : site_.wake_at(next_reading_);
 }
 
-void PolledRows::end_reading(const Rows& rows) {
+void PolledRows::end_reading(const TableRows& rows) {
   reading_ = false;
   stream_.unreadable = rows ? "" : rows.error().message;
   if (rows) take(*rows);
-  // A large table is read less often, so that reading it does not take over its server.
-  next_reading_ = site_.now() + std::clamp((site_.now() - began_reading_) * 4, kTablePeriod, 2_s);
+  const Duration idle = site_.now() - (stream_.records.empty() ? Time{} : stream_.records.back().seen);
+  const Duration pause = std::max((site_.now() - began_reading_) * pace_.rest, pace_.backs_off ? idle / 4 : 0_s);
+  next_reading_ = site_.now() + std::clamp(pause, pace_.shortest, pace_.longest);
 }
 
 void PolledRows::take(const std::vector<std::string>& rows) {
@@ -82,10 +87,13 @@ void PolledRows::take(const std::vector<std::string>& rows) {
 }
 
 std::vector<Stream> PolledRows::read_back() {
-  while (reading_) site_.step();
-  start_reading();
-  while (reading_) site_.step();
-  return {stream_};
+  for (int attempt = 1;; ++attempt) {
+    while (reading_) site_.step();
+    start_reading();
+    while (reading_) site_.step();
+    if (stream_.unreadable.empty() || attempt == kFinalReadingAttempts) return {stream_};
+    site_.pause(pace_.shortest);
+  }
 }
 
 std::vector<Stream> SharedFiles::read_back() {

@@ -1,6 +1,7 @@
 // Outputs that are not topics: the rows of a table, and files.
 #pragma once
 
+#include <functional>
 #include <map>
 #include <string>
 #include <vector>
@@ -10,26 +11,42 @@
 
 namespace wavetank::real {
 
-/// The rows of a query in PostgreSQL or SQLite as JSON, or the lines of a file. It reads them several times a second,
-/// from the node `console-1`, and keeps every version of a row that it has seen.
+using TableRows = Result<std::vector<std::string>>;
+using RowsRead = std::function<void(const TableRows&)>;
+/// Begins to read all rows, and passes them to its argument later, on the loop.
+using RowReader = std::function<void(const RowsRead&)>;
+
+/// Calls `read` beside the loop, in the node `console-1`.
+RowReader blocking_reader(Site& site, std::function<TableRows()> read);
+/// The rows of a query as JSON. `location` is a PostgreSQL URL, or a SQLite file relative to WAVETANK_SHARED.
+RowReader query_reader(Site& site, const std::string& location, const std::string& query);
+
+/// The pause between two readings.
+struct PollingPace {
+  Duration shortest = 200_ms;
+  Duration longest = 2_s;
+  int64_t rest = 4;        ///< as a multiple of the time that a reading took, so that a large table is read less often
+  bool backs_off = false;  ///< the pause grows while no row is new
+};
+
+/// Reads a store again and again, and keeps every version of a row that it has seen.
 class PolledRows final : public Output {
  public:
-  /// `location` is a PostgreSQL URL, or a path relative to WAVETANK_SHARED. Without `query` it is a file of lines.
-  PolledRows(Site& site, std::string name, const std::string& location, std::string query);
+  PolledRows(Site& site, std::string name, RowReader reader, PollingPace pace = {})
+      : site_(site), stream_{std::move(name), Stream::Kind::kRows}, reader_(std::move(reader)), pace_(pace) {}
 
   void poll() override;
   std::vector<Stream> read_back() override;
 
  private:
-  using Rows = Result<std::vector<std::string>>;
   void start_reading();
-  void end_reading(const Rows& rows);
+  void end_reading(const TableRows& rows);
   void take(const std::vector<std::string>& rows);
 
   Site& site_;
   Stream stream_;
-  std::string location_;
-  std::string query_;
+  RowReader reader_;
+  PollingPace pace_;
   std::multimap<std::string, size_t> current_;  // indices into the stream's records
   bool reading_ = false;
   Time began_reading_;

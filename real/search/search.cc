@@ -44,7 +44,7 @@ std::vector<Trial> trials_of_shard(const SearchSubject& subject, const SearchSet
   SearchScope scope{{subject.profile.workers, 1}, settings.options.isolated, {}, settings.longest_error};
   if (const ApplicationSpec* const application = application_of(subject.scenario))
     for (const ServiceSpec& service : application->services)
-      if (service.http) scope.built_in_services.push_back(service.name);
+      if (service.command.empty()) scope.built_in_services.push_back(service.name);
   std::vector<Trial> own;
   size_t number = 0;
   for (Trial& trial : standard_trials(subject.profile, scope))

@@ -9,6 +9,7 @@
 
 #include "real/kafka/steps.h"
 #include "real/kafka/wire.h"
+#include "real/world/abandon.h"
 #include "systems/built_in.h"
 #include "tests/real/example_wire.h"
 
@@ -65,9 +66,15 @@ TEST(KafkaProtocol, a_reply_without_a_request_is_forwarded_without_a_name) {
 }
 
 TEST(KafkaProtocol, other_protocols_and_cut_headers_are_refused) {
-  for (const std::string& bytes :
-       {std::string("GET / HTTP/1.1"), std::string("\x16\x03\x01\x02"), framed("1234567"), wire_number(UINT32_MAX, 4)})
+  for (const std::string& bytes : {std::string("GET / HTTP/1.1"), framed("1234567"), wire_number(UINT32_MAX, 4)})
     EXPECT_FALSE(KafkaConnection().protocol.read(false, bytes).has_value()) << bytes;
+}
+
+TEST(KafkaProtocol, a_client_that_wants_tls_or_is_refused_sasl_ends_the_run) {
+  const auto frames = KafkaConnection().protocol.read(false, "\x16\x03\x01\x02").value_or(std::vector<Frame>());
+  EXPECT_THROW(require_plaintext(frames.at(0).exchange, "worker-1"), AbandonedRun);
+  EXPECT_THROW(require_plaintext({.api = "SaslHandshake", .error = 34}, "worker-1"), AbandonedRun);
+  EXPECT_NO_THROW(require_plaintext({.api = "SaslHandshake"}, "worker-1"));
 }
 
 std::string wire_text(const std::string& text) { return wire_number(text.size(), 2) + text; }

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <charconv>
 #include <cmath>
 #include <deque>
 #include <map>
@@ -25,6 +26,7 @@ struct AvroType {
   std::vector<const AvroType*> parts;  ///< the fields, the branches, or the type of the items
   std::vector<std::string> labels;     ///< the JSON before each field, or before a branch that keeps its wrapper
   int scale = -1;                      ///< of a decimal
+  const JsonNode* json = nullptr;      ///< its definition
 };
 
 /// Walks over one datum without allocating.
@@ -32,6 +34,22 @@ class AvroBounds {
  public:
   explicit AvroBounds(std::string_view bytes) : rest_(bytes) {}
   bool is_exactly(const AvroType& type) { return skip(type, 0) && rest_.empty(); }
+
+  std::optional<AvroField> find(const AvroType& type, std::string_view path) {
+    const char* const begin = rest_.data();
+    int64_t number = 0;
+    if (is_avro_union(type.schema) && take_long(number)) return find(*type.parts.at(static_cast<size_t>(number)), path);
+    const std::string_view name = path.substr(0, path.find('.'));
+    for (size_t i = 0; is_avro_record(type.schema) && i < type.parts.size(); skip(*type.parts[i++], 0))
+      if (path.empty() || name == avro_schema_record_field_name(type.schema, static_cast<int>(i)))
+        return path == name && !path.empty() && is_avro_record(type.parts[i]->schema)
+                   ? std::nullopt
+                   : find(*type.parts[i], path.substr(std::min(name.size() + 1, path.size())));
+    const bool integer = is_avro_int32(type.schema) || is_avro_int64(type.schema);
+    if (!path.empty() || !(integer || is_avro_string(type.schema)) || !take_long(number)) return std::nullopt;
+    const std::string_view text = rest_.substr(0, integer ? 0 : static_cast<size_t>(number));
+    return AvroField{{begin, text.data() + text.size()}, integer ? std::to_string(number) : std::string(text), integer};
+  }
 
  private:
   bool take_long(int64_t& value) {
@@ -211,6 +229,131 @@ void append_datum(const AvroType& type, avro_value_t& value, std::string& json) 
   }
 }
 
+/// The library cannot read a datum from JSON.
+class AvroWriter {
+ public:
+  std::string bytes;
+  std::string path;  ///< after a failure, of the field that does not fit, with a dot before each name
+
+  bool write(const AvroType& type, const JsonNode& value) {
+    const bool text = value.kind == JsonNode::Kind::kString;
+    switch (avro_typeof(type.schema)) {
+      case AVRO_NULL:
+        return value.kind == JsonNode::Kind::kNull;
+      case AVRO_BOOLEAN:
+        return !text && (value.text == "true" || value.text == "false") &&
+               write_raw(std::string(1, value.text == "true" ? 1 : 0));
+      case AVRO_INT32:
+        return !text && write_number<int32_t>(value.text);
+      case AVRO_INT64:
+        return !text && write_number<int64_t>(value.text);
+      case AVRO_FLOAT:
+        return !text && write_number<float>(value.text);
+      case AVRO_DOUBLE:
+        return !text && write_number<double>(value.text);
+      case AVRO_STRING:
+        return text && write_sized(value.text);
+      case AVRO_ENUM: {
+        const int index = avro_schema_enum_get_by_name(type.schema, std::string(value.text).c_str());
+        return text && index >= 0 && write_long(index);
+      }
+      case AVRO_UNION:
+        return write_branch(type, value);
+      case AVRO_RECORD:
+        return value.kind == JsonNode::Kind::kObject && write_fields(type, value);
+      case AVRO_ARRAY:
+      case AVRO_MAP:
+        return write_items(type, value);
+      default:
+        return write_binary(type, value);
+    }
+  }
+
+ private:
+  template <class Number>
+  static bool parse(std::string_view text, Number& number) {
+    const auto parsed = std::from_chars(text.data(), text.data() + text.size(), number);
+    return parsed.ec == std::errc() && parsed.ptr == text.data() + text.size();
+  }
+  bool write_raw(std::string_view raw) {
+    bytes += raw;
+    return true;
+  }
+  bool write_long(int64_t number) { return write_raw(encode_avro_long(number)); }
+  bool write_sized(std::string_view raw) { return write_long(std::ssize(raw)) && write_raw(raw); }
+
+  template <class Number>
+  bool write_number(std::string_view text) {
+    Number number = 0;
+    return parse(text, number) &&
+           (std::is_integral_v<Number> ? write_long(static_cast<int64_t>(number))
+                                       : write_raw({reinterpret_cast<const char*>(&number), sizeof number}));
+  }
+
+  /// A decimal is a number of up to 18 digits. Other bytes are a string of the characters up to U+00FF.
+  bool write_binary(const AvroType& type, const JsonNode& value) {
+    const int64_t size = is_avro_fixed(type.schema) ? avro_schema_fixed_size(type.schema) : 8;
+    std::string raw(value.text);
+    if (type.scale >= 0 && raw.find_first_not_of("-.0123456789") == std::string::npos && !raw.empty()) {
+      const size_t point = std::min(raw.find('.'), raw.size());
+      const size_t length = point + static_cast<size_t>(type.scale);
+      int64_t number = 0;
+      if (raw.erase(point, 1).size() > length || !parse(raw.append(length - raw.size(), '0'), number)) return false;
+      const bool negative = number < 0;
+      for (raw.clear(); std::ssize(raw) < size; number >>= 8) raw.insert(0, 1, static_cast<char>(number));
+      if (number != (negative ? -1 : 0) || ((raw[0] & 0x80) != 0) != negative) return false;
+    } else {
+      if (value.kind != JsonNode::Kind::kString || std::ranges::any_of(raw, [](uint8_t byte) { return byte > 0xC3; }))
+        return false;
+      for (size_t i = 0; i < raw.size(); ++i)
+        if ((raw[i] & 0x80) != 0) raw.replace(i, 2, 1, static_cast<char>((raw[i] & 3) << 6 | (raw[i + 1] & 0x3F)));
+    }
+    return is_avro_fixed(type.schema) ? std::ssize(raw) == size && write_raw(raw) : write_sized(raw);
+  }
+
+  bool write_items(const AvroType& type, const JsonNode& value) {
+    const bool map = is_avro_map(type.schema);
+    for (const JsonNode& item : value)
+      if (!write_long(1) || (map && !write_sized(item.name)) || !write(*type.parts.front(), item)) return false;
+    return value.kind == (map ? JsonNode::Kind::kObject : JsonNode::Kind::kArray) && write_long(0);
+  }
+
+  bool write_branch(const AvroType& type, const JsonNode& value) {
+    const size_t before = bytes.size();
+    for (const JsonNode* own : {value.only_member(), &value})
+      for (size_t i = 0; own != nullptr && i < type.parts.size(); ++i) {
+        if (own != &value && own->name.substr(own->name.rfind('.') + 1) != avro_schema_type_name(type.parts[i]->schema))
+          continue;
+        if (write_long(static_cast<int64_t>(i)) && write(*type.parts[i], *own)) return true;
+        bytes.resize(before);
+        path.clear();
+      }
+    return false;
+  }
+
+  bool write_fields(const AvroType& type, const JsonNode& value) {
+    const auto fail = [&](std::string_view name) {
+      path = fmt::format(".{}{}", name, path);
+      return false;
+    };
+    for (const JsonNode& member : value)
+      if (avro_schema_record_field_get_index(type.schema, std::string(member.name).c_str()) < 0)
+        return fail(member.name);
+    auto part = type.parts.begin();
+    for (const JsonNode& field : (*type.json)["fields"]) {
+      const JsonNode& given = value[field["name"].text];
+      // A default can contain its own record.
+      const bool written =
+          ++depth_ <= limits::kNesting && write(**part++, given.name.empty() ? field["default"] : given);
+      --depth_;
+      if (!written) return fail(field["name"].text);
+    }
+    return true;
+  }
+
+  uint64_t depth_ = 0;
+};
+
 class LibrarySchema final : public AvroSchema {
  public:
   LibrarySchema() = default;
@@ -225,12 +368,11 @@ class LibrarySchema final : public AvroSchema {
 
   Result<void> parse(const std::vector<std::string>& texts) {
     // The library resolves names only within one text, so the schemas become the fields of one record.
-    JsonTree tree;
     std::string all = R"({"type":"record","name":"WavetankSchemas","fields":[)";
     for (size_t i = 0; i < texts.size(); ++i)
       all += fmt::format(R"({}{{"name":"schema{}","type":{}}})", i == 0 ? "" : ",", i, texts[i]);
     all += "]}";
-    const JsonNode* const json = tree.parse(all);
+    const JsonNode* const json = tree_.parse(all);
     if (json == nullptr) return event_files::invalid("the Avro schema is not valid JSON");
     static std::mutex mutex;  // the library has one buffer for its errors
     const std::lock_guard lock(mutex);
@@ -261,11 +403,25 @@ class LibrarySchema final : public AvroSchema {
     return true;
   }
 
+  std::optional<AvroField> find(std::string_view bytes, std::string_view path) const override {
+    return AvroBounds(bytes).find(*root_, path);
+  }
+
+  Result<std::string> encode(std::string_view json) const override {
+    JsonTree tree;
+    const JsonNode* const value = tree.parse(json);
+    AvroWriter writer;
+    if (value != nullptr && writer.write(*root_, *value)) return std::move(writer.bytes);
+    if (writer.path.empty()) return event_files::invalid("it is no JSON value of the schema's type");
+    return event_files::invalid(
+        fmt::format("the field '{}' is missing, unknown or of another type", escape::excerpt(writer.path.substr(1))));
+  }
+
  private:
   /// `json` is the text that the library has accepted as `schema`.
   const AvroType* compile(avro_schema_t schema, const JsonNode& json) {
     if (is_avro_link(schema)) return named_.at(avro_schema_link_target(schema));
-    AvroType& type = types_.emplace_back(AvroType{schema, {}, {}, -1});
+    AvroType& type = types_.emplace_back(AvroType{schema, {}, {}, -1, &json});
     named_[schema] = &type;
     if (json["logicalType"].text == "decimal")
       type.scale =
@@ -291,6 +447,7 @@ class LibrarySchema final : public AvroSchema {
     return &type;
   }
 
+  JsonTree tree_;
   avro_schema_t schema_ = nullptr;
   avro_value_iface_t* class_ = nullptr;
   avro_value_t all_{};
@@ -302,6 +459,13 @@ class LibrarySchema final : public AvroSchema {
 };
 
 }  // namespace
+
+std::string encode_avro_long(int64_t number) {
+  std::string bytes;
+  uint64_t zigzag = static_cast<uint64_t>(number) << 1 ^ static_cast<uint64_t>(number >> 63);
+  for (; zigzag >= 0x80; zigzag >>= 7) bytes += static_cast<char>(zigzag | 0x80);
+  return bytes + static_cast<char>(zigzag);
+}
 
 Result<std::unique_ptr<AvroSchema>> AvroSchema::parse(const std::vector<std::string>& texts) {
   auto schema = std::make_unique<LibrarySchema>();

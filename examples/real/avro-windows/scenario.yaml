@@ -1,0 +1,8 @@
+version: 1
+name: avro-windows
+system: application
+workers: {command: [python3, revenue.py]}
+services:
+  registry: {schema_registry: true, port: 8081}
+inputs:
+  sales: {file: sales.jsonl, schema: sale.avsc, records: 200, unique: id, key: shop, event_time: time}

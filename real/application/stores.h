@@ -1,0 +1,22 @@
+// The outputs of an application that are read as rows: databases, files, and whatever a command prints.
+#pragma once
+
+#include <filesystem>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "real/application/spec.h"
+#include "real/run/tables.h"
+
+namespace wavetank::real {
+
+/// Rows of `csv` and `tsv` become JSON objects, by their header. A malformed row is an error, with its line.
+TableRows rows_in_text(std::string_view text, std::string_view format);
+/// The rows of a file below `folder`, or of all files that a folder or a pattern selects.
+TableRows rows_in_files(const std::filesystem::path& folder, const std::string& pattern, std::string_view format);
+
+/// One for each such output of `scenario`, which is an application's. `site` must outlive them.
+std::vector<std::unique_ptr<Output>> store_outputs(Site& site, const scenarios::Scenario& scenario);
+
+}  // namespace wavetank::real
