@@ -172,9 +172,10 @@ real() {
   compile release "wavetank" wavetank || return 1
   local program=build/release/wavetank example status=0
   if [[ ${1-} == --applications ]]; then
-    for example in examples/real/{stock/*,spring-boot/scenario,postgres-http/scenario}.yaml; do
+    for example in examples/real/{stock/*,spring-boot/scenario,postgres-http/scenario,outbox/scenario}.yaml; do
       step "the application of $example" has_no_failure "$program" test "$example" --failures '' --budget 5min || status=1
     done
+    step "input by HTTP and by a command" python3 -B tests/real/requests_test.py "$program" || status=1
     with_mongodb || status=1
     step "stores and the schema registry" python3 -B tests/real/real_stores_test.py "$program" || status=1
     return "$status"

@@ -45,6 +45,7 @@ void FailedRequests::find_partners() {
     std::map<std::set<std::string_view>, size_t> counts;
     for (const size_t index : all) ++counts[kinds[index]];
     for (const size_t own : all) {
+      if (without_effect_.contains(own)) followers_.insert(all.upper_bound(own), all.end());
       if (counts.size() == 1 || !failed_.contains(own)) continue;
       const bool is_id = counts[kinds[own]] == 1;
       for (const size_t other : all) {
@@ -82,13 +83,26 @@ std::string FailedRequests::doubt_about(const JudgedOutput& output) const {
   return std::ranges::any_of(reference.expected, depends) ? unknown + ", and other records refer to one of them" : "";
 }
 
+/// An output with results for only some requests may select them by a hidden aggregate, as an alert at a limit does.
+bool FailedRequests::may_explain(const JudgedOutput& output, const Differences& lost) const {
+  std::set<size_t> selected;
+  for (const Row& row : output.reference.expected) selected.insert(input_of(output, row.fields));
+  std::set<std::string_view> filtered;
+  for (size_t i = 0; i < input_.size(); ++i)
+    if (!selected.contains(i)) filtered.insert(record_.input[i].topic);
+  return rerouted_ || std::ranges::all_of(lost, [&](const ResultDifference& each) {
+           const size_t index = input_of(output, each.fields);
+           return partners_.contains(index) ||
+                  (followers_.contains(index) && filtered.contains(record_.input[index].topic));
+         });
+}
+
 void FailedRequests::weigh(const JudgedOutput& output, const OutputComparison& found, Ruling& ruling) const {
   if (failed_.empty() || ruling.weight == Ruling::Weight::kDoubt) return;
   const Differences* const own = ruling.differences;
-  const auto joins = [&](const ResultDifference& each) { return partners_.contains(input_of(output, each.fields)); };
   const bool of_values =
       own == &found.lower || own == &found.higher || own == &found.changed || own == &found.unexpected;
-  if (!of_values && !(own == &found.lost && (rerouted_ || std::ranges::all_of(found.lost, joins)))) return;
+  if (!of_values && !(own == &found.lost && may_explain(output, found.lost))) return;
   ruling.weight = Ruling::Weight::kDoubt;
   ruling.doubt = "which may depend on a request that failed or timed out";
 }

@@ -31,6 +31,7 @@ class FailedRequests {
  private:
   size_t input_of(const JudgedOutput& output, const Fields& fields) const;
   void find_partners();
+  bool may_explain(const JudgedOutput& output, const Differences& lost) const;
 
   const Record& record_;
   const InputIndex& input_;
@@ -39,6 +40,7 @@ class FailedRequests {
   std::set<size_t> without_effect_;  // of those
   std::set<size_t> partners_;        // of a failed request in a possible join
   std::set<size_t> dependants_;      // of those, the later ones that have the id of a request without effect
+  std::set<size_t> followers_;       // share any value with an earlier request without effect
   bool rerouted_ = false;            // a result exists that the runs without faults did not have
 };
 

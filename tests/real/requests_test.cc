@@ -114,6 +114,17 @@ TEST(Requests, a_join_is_not_blamed_for_the_results_that_need_a_failed_request) 
   EXPECT_EQ(worst_verdict_on(record_of_requests(fates, Totals::kNone, customers)), Verdict::kViolated);
 }
 
+TEST(Requests, an_alert_may_be_missing_only_after_a_failed_request_of_its_customer) {
+  for (const size_t failed : {2U, 3U}) {
+    RequestFates fates;
+    fates.at(failed) = {false, 0};
+    Record record = record_of_requests(fates);
+    for (const uint32_t run : {1U, 2U})
+      record.streams.push_back({.name = "alerts", .reference = run, .records = {{.value = R"({"order": "o-8"})"}}});
+    EXPECT_EQ(worst_verdict_on(record), failed == 2 ? Verdict::kWaived : Verdict::kViolated);
+  }
+}
+
 TEST(Requests, a_url_names_a_process_of_the_scenario_and_takes_fields_of_the_record) {
   ApplicationSpec spec{.inputs = {{.name = "orders", .method = "PUT", .http_headers = {"X-Shop: 1"}}}};
   InputSpec& input = spec.inputs[0];
