@@ -205,6 +205,9 @@ scenarios::RunResult RealRuns::run_one(const scenarios::Scenario& scenario, uint
   if (options.keep_steps ||
       (batch.origin.empty() && !replays && scenarios::is_failure(result, scenario.expect.violated)))
     real::check_exactness(*experiment, options, outcome.trace, result);
+  // A second replay catches more of the rare differences, and costs far less than a second test.
+  if (request_.check_determinism > Probability::never() && result.real && result.real->exact)
+    real::check_exactness(*experiment, options, outcome.trace, result);
   if (const scenarios::Reproduction& kept = scenario.reproduces;
       outcome.record && !kept.mode.empty() && kept.seed == seed)
     result.caveats.emplace_back(kept.digest == outcome.trace.digest

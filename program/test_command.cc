@@ -97,7 +97,7 @@ void describe_test(CLI::App& command, TestRequest& own, Request& request, Option
   command.add_option("--seed", texts.seed, "The seed of the run or the search (default: 1)")->type_name("N");
   command
       .add_option("--check-determinism", texts.check_determinism,
-                  "With --deterministic: replay this share of the runs, and name the first call that differs")
+                  "With --deterministic: replay this share of the runs twice, and name the first call that differs")
       ->type_name("SHARE");
   command.add_option("--seeds", texts.seeds, "Run the scenario's own faults N times")->type_name("N|A..B");
   command
