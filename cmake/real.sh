@@ -149,6 +149,18 @@ real_clients() {
   test_clients build/release/wavetank "$@"
 }
 
+real_deterministic() {
+  local name measure=(python3 -B tests/real/virtual_time.py build/release/wavetank --libraries build/client-libraries "$@")
+  if [[ ! " $* " =~ \ (--help|--table)\  ]]; then
+    need "${packages[@]}" postgresql && with_kafka && with_duckdb && with_python_clients || return
+    compile release "wavetank" wavetank || return 1
+    for name in $(client_names); do build_client "$name" || return 1; done
+    step "building the consumer with default timeouts" go build -C examples/clients/franz-go -buildvcs=false \
+      -o build/default-timeouts "$PWD/tests/real/default_timeouts.go" || return 1
+  fi
+  "${measure[@]}"
+}
+
 # One run on a real Kafka. It covers what the stand-in of `./dev test` replaces: the sandbox, the sockets and the clients.
 real_short() {
   # shellcheck disable=SC2154 # ./dev sets packages
@@ -165,6 +177,7 @@ real() {
     --plans) fidelity --measure; return ;;
     --clients) real_clients "${@:2}"; return ;;
     --applications) need postgresql mariadb-server-core mariadb-client-core redis-server || return ;;
+    --deterministic) real_deterministic "${@:2}"; return ;;
     *) usage; return 2 ;;
   esac
   # shellcheck disable=SC2154 # ./dev sets packages
