@@ -164,8 +164,7 @@ class HopSearch {
       results.push_back({{target_, each->partition}, each->offset, index, 0, each->key.has_value()});
       if (index == input && !lost) result.found.push_back(*each);
     }
-    std::ranges::sort(results, {},
-                      [](const TracedResult& each) { return std::pair(each.output.partition, each.offset); });
+    std::ranges::sort(results, {}, [](const TracedResult& each) { return std::pair(each.output, each.offset); });
     stage.streams.insert(stage.streams.end(), record_.hops.begin(), record_.hops.end());
     return result;
   }
