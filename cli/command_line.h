@@ -73,6 +73,7 @@ struct RealRequest {
   std::string kafka_home;
   std::string keep;
   std::string calibrate;
+  std::string resume;
   std::string budget = "10min";
   std::string longest_error = "60s";
   bool isolated = true;

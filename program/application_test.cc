@@ -32,6 +32,7 @@ class ApplicationTest {
   /// Fails if a record cannot be read again, or `keep` fails.
   Result<scenarios::SuiteResult> run(const KeepScenario& keep, std::string& remark) {
     runs_.begin_test();
+    runs_.keep_brokers(searches());
     scenarios::SuiteResult suite;
     Result<bool> learnt = run_and_learn(suite, remark);
     // A very short input shows too little of the application's capacity, so it may be extended a second time.

@@ -185,11 +185,16 @@ void add_real_options(CLI::App& command, Request& request, std::vector<CLI::Opti
   if (command.get_name() == "sweep" || command.get_name() == "test")
     options.push_back(command.add_option("--budget", own.budget, "Start no new fault after this time (default: 10min)")
                           ->type_name("TIME"));
-  if (command.get_name() == "explore" || command.get_name() == "test")
+  if (command.get_name() == "explore" || command.get_name() == "test") {
+    options.push_back(command
+                          .add_option("--resume", own.resume,
+                                      "Keep the search's progress in this file, and skip the faults that passed before")
+                          ->type_name("FILE"));
     options.push_back(command
                           .add_option("--longest-error", own.longest_error,
                                       "Let an error or a delay last up to this long (default: 60s)")
                           ->type_name("TIME"));
+  }
   for (CLI::Option* option : options) option->group("Real processes");
 }
 

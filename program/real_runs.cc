@@ -28,7 +28,9 @@
 #include "real/judge/full_timeline.h"
 #include "real/judge/judge.h"
 #include "real/record/file.h"
+#include "real/run/kept_brokers.h"
 #include "real/run/virtual_time.h"
+#include "real/search/progress_file.h"
 #include "reports/baseline.h"
 #include "reports/ink.h"
 #include "reports/terminal.h"
@@ -143,6 +145,8 @@ tl::expected<std::unique_ptr<RealRuns>, int> RealRuns::open(const Request& reque
     return refuse("--check-determinism applies only to a simulation, or with --deterministic");
   if (!request.real.isolated && request.jobs > 1)
     return refuse("--no-isolation cannot be combined with -j, because the runs would share their ports");
+  if (const auto progress = real::ProgressFile::read(request.real.resume); !progress)
+    return refuse(progress.error().message);
   Result<std::optional<scenarios::SuiteResult>> baseline = read_baseline(request);
   if (!baseline) return refuse(baseline.error().message);
   runs->baseline_ = std::move(*baseline);
@@ -236,6 +240,11 @@ void RealRuns::begin_test() {
   if (!options_.kafka.java.empty() && !options_.deterministic)
     options_.kafka.prepared = real::prepared_folder(options_.kafka);
   options_.relay_services = true;
+}
+
+void RealRuns::keep_brokers(bool keep) {
+  if (!given_real_options && !options_.deterministic)
+    options_.platform = keep ? real::with_kept_brokers() : real::Platform(real::on_host);
 }
 
 scenarios::SuiteOptions RealRuns::suite_options(const RealBatch& batch) const {

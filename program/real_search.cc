@@ -3,12 +3,16 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <filesystem>
 
+#include "cli/build.h"
 #include "cli/run_one.h"
 #include "env/escape.h"
 #include "real/kafka/servers.h"
 #include "real/record/file.h"
+#include "real/search/exact_seed.h"
+#include "real/search/progress_file.h"
 #include "real/search/search.h"
 #include "scenarios/suite/real_search.h"
 #include "scenarios/suite/verdict.h"
@@ -39,7 +43,24 @@ void keep_unconfirmed(const Request& request, const real::Record& record, scenar
   const std::string path = fmt::format("{}/{}{}", folder.value_or(""), search.scenario, real::kRecordEnding);
   if (folder && real::write_record(path, record))
     search.limits.push_back(
-        fmt::format("A failure did not repeat. `wavetank report {}` shows it.", escape::shell(path)));
+        fmt::format("A failure was not confirmed. `wavetank report {}` shows it.", escape::shell(path)));
+}
+
+Result<real::SearchResult> resume_search(const Request& request, real::SearchSubject subject, const RealRuns& runs) {
+  real::SearchSettings settings = search_settings(request, runs);
+  if (request.real.resume.empty()) return real::search_for_failure(std::move(subject), settings);
+  Result<real::ProgressFile> progress = real::ProgressFile::read(request.real.resume);
+  if (!progress) return tl::unexpected(progress.error());
+  const std::string fingerprint = fmt::format("{}/{}/{}", real::fingerprint_of(*runs.experiment(subject.scenario)),
+                                              build_identity(), request.real.deterministic ? "virtual" : "wall");
+  settings.earlier = progress->faults_of(fingerprint);
+  if (settings.earlier.empty())
+    tell_progress(request.real.resume +
+                  " has no progress for this scenario and these files, so the search begins anew.");
+  Result<real::SearchResult> found = real::search_for_failure(std::move(subject), settings);
+  if (const Result<void> written = found ? progress->add(fingerprint, found->summary) : Result<void>(); !written)
+    tell_progress("warning: --resume: " + written.error().message);
+  return found;
 }
 
 }  // namespace
@@ -52,7 +73,11 @@ Result<scenarios::SuiteResult> run_search(const Request& request, real::SearchSu
     tell_progress("Preparing a faster start of the brokers, once for this machine.");
     real::create_class_archive(kafka);
   }
-  Result<real::SearchResult> found = real::search_for_failure(std::move(subject), search_settings(request, runs));
+  // A reproducer measures the commit interval again, and its digest must not depend on that.
+  if (real::ApplicationSpec* const spec = real::application_of(subject.scenario))
+    spec->settle = std::max(spec->settle, 1_s * (runs.learning().run.commit_interval * 4 / 3_s + 1));
+  Result<real::SearchResult> found = resume_search(request, std::move(subject), runs);
+  runs.keep_brokers(false);
   if (!found) return tl::unexpected(found.error());
   scenarios::SuiteResult suite = std::move(fault_free);
   size_t number = request.shard.index;
@@ -61,7 +86,7 @@ Result<scenarios::SuiteResult> run_search(const Request& request, real::SearchSu
     number += request.shard.count;
     failure.scenario.text =
         scenarios::write_scenario(failure.scenario, std::filesystem::absolute(failure.scenario.path).parent_path());
-    real::check_exactness(*runs.experiment(failure.scenario), runs.options(), {}, failure.run);
+    real::give_exact_seed(failure, search_settings(request, runs));
     runs.keep_failure(failure.scenario, failure.run, origin, failure.record ? &*failure.record : nullptr);
     suite.scenarios.push_back(scenarios::judge(asked_of_real(failure.scenario), {&failure.run}, true));
     suite.runs.push_back(std::move(failure.run));

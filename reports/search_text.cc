@@ -12,6 +12,7 @@
 #include "reports/verdict.h"
 #include "reports/words.h"
 #include "reports/wrapped.h"
+#include "scenarios/unconfirmed.h"
 
 namespace wavetank::reports {
 namespace {
@@ -73,6 +74,11 @@ const scenarios::RunResult* explained_run(const scenarios::SuiteResult& suite) {
 }
 
 std::string repeats_sentence(const scenarios::RealRun& run) {
+  if (run.repeats > 0 && run.failed_repeats == 0)
+    return fmt::format(
+        "The record proves this failure, but the plan alone did not repeat it in {}. Check a fix with the whole "
+        "search.",
+        counted(run.repeats, "run"));
   return run.repeats == 0
              ? ""
              : fmt::format("The plan failed in {} of {}.", run.failed_repeats, counted(run.repeats, "run"));
@@ -96,8 +102,15 @@ std::string search_sentence(const scenarios::RealSearch& search) {
   const auto tried = static_cast<size_t>(std::ranges::count_if(search.faults, [](const SearchedFault& fault) {
     return fault.state != SearchState::kNotTried && fault.state != SearchState::kNoEffect;
   }));
-  std::string text = fmt::format("The search of `{}` injected {} in {}, up to {} at once.", search.scenario,
-                                 counted(tried, "fault"), counted(search.runs, "run"), search.parallel_runs);
+  std::string text;
+  if (const auto first = std::ranges::find_if(search.faults, scenarios::is_unconfirmed);
+      first != search.faults.end() && !search.found_after)
+    text = fmt::format(
+        "{} stayed unconfirmed. Under the fault \"{}\", {}. ",
+        counted(static_cast<uint64_t>(std::ranges::count_if(search.faults, scenarios::is_unconfirmed)), "failure"),
+        first->description, first->reason);
+  text += fmt::format("The search of `{}` injected {} in {}, up to {} at once.", search.scenario,
+                      counted(tried, "fault"), counted(search.runs, "run"), search.parallel_runs);
   if (search.found_after)
     return text + fmt::format(" A failure was confirmed after {}.", for_people(*search.found_after));
   return text +

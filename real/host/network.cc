@@ -15,6 +15,7 @@
 #include <cstdio>
 #include <iterator>
 #include <sstream>
+#include <tuple>
 
 namespace wavetank::real {
 namespace {
@@ -37,6 +38,15 @@ io::Descriptor current_namespace() {
   io::Descriptor own(::open("/proc/thread-self/ns/net", O_RDONLY | O_CLOEXEC));
   require(static_cast<bool>(own), "open a network namespace");
   return own;
+}
+
+/// The kernel removes an ended run's link in its own time, so the link may or may not be there.
+void remove_earlier_network() {
+  std::ignore = unless_abandoned([] {
+    run_iproute("ip", "link delete eth0\n", kPurpose);
+    return true;
+  });
+  run_iproute("ip", "address flush dev lo scope global\n", kPurpose);
 }
 
 std::string tcp_sockets() {
@@ -85,7 +95,10 @@ void HostNetwork::claim_loopback_range() {
 void HostNetwork::create_namespaces(const Roster& roster) {
   router_ = current_namespace();
   for (const NodePlace& node : roster.nodes) {
-    require(::unshare(CLONE_NEWNET) == 0, "create a network namespace");
+    const bool borrowed = node.role == "broker" && sandbox_.broker_namespace >= 0;
+    require((borrowed ? ::setns(sandbox_.broker_namespace, CLONE_NEWNET) : ::unshare(CLONE_NEWNET)) == 0,
+            "create a network namespace");
+    if (borrowed) remove_earlier_network();
     nodes_.push_back(current_namespace());
     hosts_[node.name] = address_of(node.id);
   }

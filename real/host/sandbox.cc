@@ -56,7 +56,9 @@ int reply_file = -1;
   ::_exit(0);
 }
 
-void enter_user_namespace() {
+void enter_user_namespace(int existing) {
+  if (existing >= 0)
+    return require(::setns(existing, CLONE_NEWUSER) == 0 && ::unshare(CLONE_NEWPID) == 0, "join a user namespace");
   const std::string user = fmt::format("0 {} 1", ::geteuid());
   const std::string group = fmt::format("0 {} 1", ::getegid());
   if (::unshare(CLONE_NEWUSER | CLONE_NEWPID) != 0) refuse_namespaces("creating one");
@@ -79,8 +81,9 @@ void kill_descendants() {
 }
 
 /// Outlives a killed parent just long enough to end the sandbox and to remove `temporary`.
-[[noreturn]] void be_guard(const std::function<Bytes()>& work, bool isolated, pid_t parent,
+[[noreturn]] void be_guard(const std::function<Bytes()>& work, const SandboxOptions& options, pid_t parent,
                            const std::string& temporary) {
+  const bool isolated = options.isolated;
   sigset_t endings;
   ::sigemptyset(&endings);
   for (const int signal : {SIGTERM, SIGINT, SIGHUP, SIGCHLD}) ::sigaddset(&endings, signal);
@@ -88,7 +91,7 @@ void kill_descendants() {
   ::prctl(PR_SET_PDEATHSIG, SIGTERM);
   if (::getppid() != parent) ::raise(SIGTERM);
   ::setsid();
-  isolated ? enter_user_namespace() : void(::prctl(PR_SET_CHILD_SUBREAPER, 1));
+  isolated ? enter_user_namespace(options.user_namespace) : void(::prctl(PR_SET_CHILD_SUBREAPER, 1));
   const pid_t child = ::fork();
   require(child >= 0, "start a process");
   if (child == 0) isolated ? be_init(work) : exit_with_result_of(work);
@@ -132,16 +135,16 @@ Result<Bytes> in_sandbox(const std::function<Bytes(const Sandbox&)>& work, const
   const bool temporary = options.folder.empty();
   const Result<std::string> folder = temporary ? create_temporary_folder() : options.folder;
   if (!folder) return tl::unexpected(folder.error());
-  const Sandbox sandbox{std::filesystem::absolute(*folder), options.isolated, ::geteuid(), ::getegid()};
+  const Sandbox sandbox{std::filesystem::absolute(*folder), options.isolated, ::geteuid(), ::getegid(),
+                        options.broker_namespace};
   const io::Descriptor file(::memfd_create("reply", MFD_CLOEXEC));
   reply_file = file.number();
   const pid_t parent = ::getpid();
   const pid_t guard = ::fork();
   if (guard == 0) {
     // The guard and init end here if they are abandoned.
-    const Result<Bytes> failed = unless_abandoned([&]() -> Bytes {
-      be_guard([&] { return work(sandbox); }, options.isolated, parent, temporary ? *folder : "");
-    });
+    const Result<Bytes> failed = unless_abandoned(
+        [&]() -> Bytes { be_guard([&] { return work(sandbox); }, options, parent, temporary ? *folder : ""); });
     exit_with_reply({"", failed.error().message, failed.error().hint});
   }
   for (; guard > 0 && ::waitpid(guard, nullptr, WNOHANG) == 0; ::usleep(20'000))

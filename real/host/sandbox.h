@@ -21,12 +21,15 @@ struct Sandbox {
   bool isolated = true;          ///< false: it shares the host's network and processes
   uid_t user = 0;                ///< outside the sandbox
   gid_t group = 0;
+  int broker_namespace = -1;  ///< as in SandboxOptions
 };
 
 struct SandboxOptions {
   std::string folder = {};  ///< an empty one that is kept; "": a temporary one
   bool isolated = true;
   const volatile std::sig_atomic_t* stop = nullptr;
+  int user_namespace = -1;    ///< of another sandbox, which this one joins; -1: it gets its own
+  int broker_namespace = -1;  ///< the network namespace of a broker that runs in that sandbox
 };
 
 /// Returns what `work` returns in a new sandbox. The sandbox ends with `work`, when `stop` is set, or when this process

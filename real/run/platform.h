@@ -31,6 +31,7 @@ struct WorldOrder {
   uint64_t seed = 1;                   ///< for a world that has randomness of its own
   supervisor::Trace* trace = nullptr;  ///< a deterministic world writes its digest there
   bool keep_steps = false;             ///< and also its steps
+  std::string plain_broker = {};       ///< the properties of the only Kafka server, if no fault hits it
 };
 
 using WorldWork = std::function<Bytes(const World&)>;

@@ -19,12 +19,10 @@ RealOutcome run_real(const Experiment& experiment, uint64_t seed, const RealOpti
   if (!folder->empty()) options.progress("keeping logs and data in " + *folder);
   const auto work = [&](const World& world) { return encode(drive(experiment, seed, options, world)); };
   supervisor::Trace trace;
-  const WorldOrder order{{*folder, options.isolated, options.stop},
-                         experiment.setup().roster,
-                         options.kafka,
-                         seed,
-                         &trace,
-                         options.keep_steps};
+  const Setup setup = experiment.setup();
+  const WorldOrder order{
+      {*folder, options.isolated, options.stop},         setup.roster, options.kafka, seed, &trace, options.keep_steps,
+      setup.kafka.combined ? setup.kafka.properties : ""};
   Result<Record> record =
       options.platform(order, work).and_then([](const Bytes& bytes) { return decode<Record>(bytes); });
   if (!record) return {set_up_failure(scenario, seed, Secrets(scenario).hidden(record.error()))};

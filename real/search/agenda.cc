@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "scenarios/unconfirmed.h"
+
 namespace wavetank::real {
 namespace {
 
@@ -18,6 +20,16 @@ Agenda::Agenda(std::vector<Trial> standard, Profile profile, uint64_t seed)
       outcomes_(trials_.size()),
       standard_(trials_.size()),
       random_(seed) {}
+
+void Agenda::resume(const std::vector<scenarios::SearchedFault>& earlier) {
+  for (const scenarios::SearchedFault& fault : earlier)
+    if (fault.state == State::kFailed) failed_earlier_.push_back(fault.description);
+  for (size_t i = 0; i < standard_; ++i)
+    if (const auto known = std::ranges::find(earlier, trials_[i].description, &scenarios::SearchedFault::description);
+        known != earlier.end() && std::ranges::count(failed_earlier_, known->description) == 0)
+      outcomes_[i] = {
+          .state = known->state, .reason = "in an earlier search", .length = planned_length(trials_[i], profile_)};
+}
 
 void Agenda::note(TrialOutcome outcome) {
   for (const uint64_t order : outcome.orders) ++orders_[order];
@@ -77,6 +89,14 @@ scenarios::RealSearch Agenda::summary() const {
     if (const TrialOutcome& outcome = outcomes_[i]; i < standard_ || outcome.state != State::kNotTried)
       search.faults.push_back(
           {trials_[i].group, trials_[i].description, outcome.state, i < standard_, outcome.reason, outcome.exits});
+  for (const std::string& description : failed_earlier_) {
+    auto fault = std::ranges::find(search.faults, description, &scenarios::SearchedFault::description);
+    if (fault == search.faults.end())
+      fault = search.faults.insert(fault, {"combinations", description, State::kNotTried, false});
+    if (fault->state == State::kFailed || scenarios::is_unconfirmed(*fault)) continue;
+    fault->state = State::kDoubtful;
+    fault->reason = std::string(scenarios::kFailedOnce) + " in an earlier search";
+  }
   if (const std::string& group = profile_.unsupported_group; !group.empty())
     search.faults.push_back({group, "faults at the requests of a " + group, State::kNotTried, false,
                              "Wavetank cannot inject them, so the search cannot pass; it supports the group protocols "

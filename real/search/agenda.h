@@ -18,6 +18,8 @@ class Agenda {
   Trial& trial(size_t index) { return trials_[index]; }
   const TrialOutcome& outcome(size_t index) const { return outcomes_[index]; }
 
+  /// Takes over what earlier searches have settled. A fault that failed there is tried again, and cannot pass.
+  void resume(const std::vector<scenarios::SearchedFault>& earlier);
   void note(TrialOutcome outcome);
   void conclude(size_t index, State state, std::string reason);
   /// Whether two restarts have not provoked the step of this trial, and none has.
@@ -38,6 +40,7 @@ class Agenda {
   size_t standard_;
   std::map<uint64_t, uint32_t> orders_;  // in how many trials each was seen
   Random random_;
+  std::vector<std::string> failed_earlier_;  // descriptions
 };
 
 }  // namespace wavetank::real

@@ -23,9 +23,9 @@ class TrialBoard {
   bool claim(size_t trial) const { return !shared_->claimed[trial].exchange(true); }
   void give_back(size_t trial) const { shared_->claimed[trial] = false; }
   bool is_claimed(size_t trial) const { return shared_->claimed[trial]; }
-  /// While it is paused, runs begin no further trial, so that a confirmation has the cores.
-  void set_paused(bool paused) const { shared_->paused = paused; }
-  bool is_paused() const { return shared_->paused; }
+  /// While the cores are overloaded, runs begin only trials that mostly wait.
+  void set_overloaded(bool overloaded) const { shared_->overloaded = overloaded; }
+  bool is_overloaded() const { return shared_->overloaded; }
 
   /// A trial that has only been begun is reported as kNotTried, so that it is known if its run dies.
   void report(uint64_t run, const TrialOutcome& outcome) const;
@@ -34,7 +34,7 @@ class TrialBoard {
 
  private:
   struct Shared {
-    std::atomic<bool> paused;
+    std::atomic<bool> overloaded;
     std::array<std::atomic<bool>, kMostTrials> claimed;
   };
 

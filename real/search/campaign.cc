@@ -4,7 +4,9 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cstdlib>
 #include <deque>
+#include <functional>
 
 #include "faults/injector.h"
 #include "faults/rolling_deploy.h"
@@ -25,57 +27,98 @@ constexpr Duration kFullFlow = 3_s;
 constexpr double kTrickle = 0.15;
 constexpr Duration kShortestTail = 500_ms;
 /// The record grows, and with it the time of each verdict.
-constexpr Duration kLongestCampaign = 180_s;
+constexpr Duration kLongestCampaign = 300_s;
+constexpr Duration kLongestVirtualCampaign = 1200_s;
 constexpr double kLastShareOfInput = 0.8;
+/// Trials up to this rank find most, so no long one goes before them.
+constexpr int kLastUrgentRank = 1;
+constexpr Duration kLongWait = 20_s;
+constexpr Duration kReplayRepeatsFor = 25_s;
+constexpr size_t kMostReplayRepeats = 4;
 
 class Campaign {
  public:
-  Campaign(const Experiment& experiment, const RealOptions& options, const World& world, const CampaignOrder& order)
-      : experiment_(experiment),
-        order_(order),
-        deterministic_(options.deterministic),
-        deployment_(experiment, 1, options, world) {
+  Campaign(const SearchContext& context, const CampaignScenario& made, const Experiment& experiment, const World& world)
+      : context_(context), made_(made), experiment_(experiment), deployment_(experiment, 1, context.options, world) {
     site_.tasks.emplace_back([this] {
       if (injector_ != nullptr) deployment_.copy_ledger(injector_->ledger(), first_entry_);
       if (site_.input_began) shortcuts_.poll(!real_waiting_);
     });
   }
 
-  void run() {
-    deployment_.start();
-    deployment_.topics().keep_records();
-    deployment_.begin_input();
-    if (!order_.trials[order_.first].fresh) warm_up();
+  void run(uint64_t token, size_t first) {
+    token_ = token;
+    start(trials_[first], 0);
     TrialOutcome outcome;
     int64_t previous = -1;
-    for (std::optional<size_t> index = order_.first; index; index = claim_next()) {
-      outcome = {.trial = static_cast<uint32_t>(*index), .previous = previous};
+    for (std::optional<size_t> index = first; index; index = claim_next(trials_[first].shape)) {
+      outcome = {.trial = static_cast<uint32_t>(*index), .previous = previous, .position = input_.progress()};
       report(outcome);
-      attempt(order_.trials[*index], outcome);
+      attempt(trials_[*index], outcome);
       report(outcome);
-      if (outcome.state != State::kPassed && outcome.state != State::kNoEffect) return;
-      if (!restore_nodes()) return;
+      if (!can_go_on(outcome)) return;
       previous = static_cast<int64_t>(*index);
     }
     judge_late_results(outcome);
+  }
+
+  /// Nothing if every trial has passed. The last one is repeated, because its failure may need luck.
+  std::optional<Record> replay(std::span<const Trial> trials, double position) {
+    replaying_ = true;
+    start(trials.front(), made_.endless ? 0 : position);
+    const Time end = site_.now() + kReplayRepeatsFor;
+    const auto repeats = [&](size_t count) {
+      return !trials.back().fresh && count < kMostReplayRepeats && site_.now() < end && !input_.is_exhausted();
+    };
+    for (size_t i = 0; i < trials.size() || repeats(i); ++i) {
+      TrialOutcome outcome;
+      attempt(trials[std::min(i, trials.size() - 1)], outcome);
+      if (can_go_on(outcome)) continue;
+      finish();
+      return deployment_.snapshot();
+    }
+    return std::nullopt;
   }
 
  private:
   Record& record() { return site_.recorder.record(); }
   Duration patience() const { return experiment_.scenario().expect.converge_within; }
 
-  void report(const TrialOutcome& outcome) {
-    if (outcome.state == State::kFailed) {
-      Record failed = deployment_.snapshot();
-      experiment_.fit_to_input(failed);
-      order_.keep(outcome.trial, failed);
-    }
-    order_.board.report(order_.run, outcome);
+  bool can_go_on(const TrialOutcome& outcome) {
+    return (outcome.state == State::kPassed || outcome.state == State::kNoEffect) && restore_nodes();
+  }
+
+  /// Damage is reported at once as a candidate, and again if the end of the run proves it.
+  void report(TrialOutcome outcome) {
+    if (outcome.state != State::kFailed) return context_.board.report(token_, outcome);
+    Record failed = deployment_.snapshot();
+    experiment_.fit_to_input(failed);
+    std::ignore = context_.spool.add(outcome.trial, failed);
+    context_.board.report(token_, outcome);
+    if (outcome.stuck || shortcuts_.any_taken()) return;
+    outcome.proven = !finish().violation.empty() && !final_obstacle(record(), site_.activity()) &&
+                     context_.spool.add(outcome.trial, deployment_.snapshot()).has_value();
+    if (outcome.proven) context_.board.report(token_, outcome);
+  }
+
+  /// Ends as an ordinary run does, because a missing result may only wait for more input or more time.
+  DataVerdict finish() {
+    real_waiting_ = true;
+    input_.set_speed(1);
+    site_.pause(kFullFlow);
+    while (!made_.endless && !input_.is_exhausted()) site_.pause(kBoardPoll);
+    input_.set_speed(0);
+    record().ending.input_ended = site_.now();
+    return await_finish(deployment_, {.healed = site_.now(),
+                                      .input_stopped = site_.now(),
+                                      .converge_within = patience(),
+                                      .kafka_within = patience(),
+                                      .missing_within = site_.setup.failure_timeout});
   }
 
   /// A result that comes after a trial's verdict shows in the next one. The last trial has none after it.
   void judge_late_results(TrialOutcome& last) {
-    site_.pause(site_.setup.settle + order_.profile.commit_period());
+    site_.pause(site_.setup.settle + profile_.commit_period());
     if (site_.silence.last_result() == judged_result_) return;
     deployment_.read_back();
     last.reason = deployment_.judge(true).violation;
@@ -83,22 +126,36 @@ class Campaign {
     if (!last.reason.empty()) report(last);
   }
 
-  void warm_up() {
-    input_.set_speed(order_.speed);
+  /// Sends the input up to `position` without faults, unless `first` must meet a new application.
+  void start(const Trial& first, double position) {
+    deployment_.start();
+    deployment_.topics().keep_records();
+    deployment_.begin_input();
+    if (first.fresh) return;
+    const Duration ahead{static_cast<int64_t>(static_cast<double>(input_.duration().ns) * position -
+                                              static_cast<double>(kWarmUp.ns) * made_.speed)};
+    site_.pause(ahead);
+    input_.set_speed(made_.speed);
     site_.pause(kWarmUp);
     TrialOutcome outcome;
     settle(Time{}, outcome);
     if (outcome.state != State::kPassed) abandon("before any fault, " + outcome.reason);
   }
 
-  std::optional<size_t> claim_next() {
-    if (deterministic_ && order_.board.is_paused()) return std::nullopt;  // waiting would keep a core busy
-    while (order_.board.is_paused() && site_.now() <= Time{} + kLongestCampaign) site_.pause(kBoardPoll);
-    if (site_.now() > Time{} + kLongestCampaign || input_.progress() > kLastShareOfInput) return std::nullopt;
-    for (size_t index = 0; index < order_.trials.size(); ++index)
-      if (const Trial& trial = order_.trials[index];
-          !trial.fresh && !trial.alone && trial.shape == order_.trials[order_.first].shape && order_.board.claim(index))
-        return index;
+  /// On overloaded cores, a trial that mostly waits goes first. Without one, the campaign waits itself.
+  std::optional<size_t> claim_next(ClusterShape shape) {
+    const TrialBoard& board = context_.board;
+    const Time end = Time{} + (context_.options.deterministic ? kLongestVirtualCampaign : kLongestCampaign);
+    for (; site_.now() <= end && input_.progress() <= kLastShareOfInput; site_.pause(kBoardPoll)) {
+      std::vector<size_t> open;
+      for (size_t i = 0; i < trials_.size(); ++i)
+        if (!trials_[i].fresh && !trials_[i].alone && trials_[i].shape == shape && !board.is_claimed(i))
+          open.push_back(i);
+      if (open.empty()) break;
+      const bool in_order = !board.is_overloaded() || trials_[open.front()].rank <= kLastUrgentRank;
+      for (const size_t i : open)
+        if ((in_order || waiting_time(trials_[i]) >= kLongWait) && board.claim(i)) return i;
+    }
     return std::nullopt;
   }
 
@@ -116,10 +173,10 @@ class Campaign {
     const Time fast_until = first.started ? first.start + kFastFlow : Time::never();
     const Time full_until = first.started ? last_change(began) + kFullFlow : Time::never();
     const auto [factor, until] = trial.fast && site_.now() < fast_until
-                                     ? std::pair(order_.profile.high_rate() / order_.profile.usual_rate(), fast_until)
+                                     ? std::pair(profile_.high_rate() / profile_.usual_rate(), fast_until)
                                  : site_.now() < full_until ? std::pair(1.0, full_until)
                                                             : std::pair(kTrickle, Time::never());
-    input_.set_speed(order_.speed * factor);
+    input_.set_speed(made_.speed * factor);
     site_.step(std::min(deadline, until));
   }
 
@@ -161,7 +218,7 @@ class Campaign {
     std::set<TopicPartition> unfed;
     for (const InputEntry& each : record().input)
       if (each.offset >= 0 && each.sent >= Time{}) unfed.insert({each.topic, each.partition});
-    input_.set_speed(order_.speed);
+    input_.set_speed(made_.speed);
     const auto end = [&] { return back + (unfed.empty() ? kShortestTail : kFullFlow); };
     for (size_t fed = record().input.size(); site_.now() < end();) {
       site_.step(end());
@@ -174,8 +231,8 @@ class Campaign {
     const Time began = site_.now();
     site_.annotate(kNoNode, "next: " + trial.description);
     shortcuts_.take_saved();
-    real_waiting_ = trial.real_waiting;
-    const Random random = Random(order_.run).child(outcome.trial);
+    real_waiting_ = trial.real_waiting || replaying_;
+    const Random random = Random(token_).child(outcome.trial);
     const faults::FaultPlan plan =
         faults::expand({shifted(trial.faults, began - Time{})}, site_.setup.roster, 0_s, random);
     first_entry_ = record().faults.ledger.size();
@@ -186,7 +243,7 @@ class Campaign {
     site_.cluster.forget(injector_);
     const Time healed = site_.now();
     recover(trial, began, healed);
-    outcome.length = std::min(site_.now() - began, healed - began + order_.profile.absence()) + shortcuts_.take_saved();
+    outcome.length = std::min(site_.now() - began, healed - began + profile_.absence()) + shortcuts_.take_saved();
     const bool ran_dry = input_.is_exhausted();
     settle(healed, outcome);
     outcome.orders = orders_in(record(), began);
@@ -197,7 +254,7 @@ class Campaign {
 
   /// A pass counts only if the faults have hit, and input has followed them.
   void qualify(const faults::FaultPlan& plan, bool ran_dry, TrialOutcome& outcome) const {
-    const std::optional<uint32_t> most_exits = experiment_.scenario().expect.exits;
+    const std::optional<uint32_t> most_exits = context_.subject.scenario.expect.exits;
     for (size_t i = 0; i < plan.faults.size(); ++i)
       if (const faults::LedgerEntry& fault = injector_->ledger()[i]; fault.touched == 0 && plan.faults[i].must_touch)
         std::tie(outcome.state, outcome.reason) =
@@ -216,9 +273,9 @@ class Campaign {
                             .input_stopped = site_.now(),
                             .converge_within = patience(),
                             .kafka_within = patience() * 3,  // a broker can take long to start on a busy machine
-                            .missing_within = 0_s,           // the confirmation of a candidate waits longer
+                            .missing_within = 0_s,           // finish() and a confirmation wait longer
                             .interim = true,
-                            .commit_period = order_.profile.commit_period()};
+                            .commit_period = profile_.commit_period()};
     const DataVerdict found = await_finish(deployment_, terms);
     judged_result_ = site_.silence.last_result();
     const std::optional<Obstacle> obstacle = final_obstacle(record(), site_.activity());
@@ -243,13 +300,17 @@ class Campaign {
     return site_.now() < deadline;
   }
 
+  const SearchContext& context_;
+  const Profile& profile_ = context_.subject.profile;
+  const std::vector<Trial>& trials_ = context_.agenda.trials();
+  const CampaignScenario& made_;
   const Experiment& experiment_;
-  const CampaignOrder& order_;
-  bool deterministic_;
+  uint64_t token_ = 0;
+  bool replaying_ = false;
   Deployment deployment_;
   Site& site_ = deployment_.site();
   InputFeeder& input_ = deployment_.input();
-  Shortcuts shortcuts_{site_, order_.profile};
+  Shortcuts shortcuts_{site_, profile_};
   std::deque<faults::Injector> injectors_;  // an earlier one's rules may still be named by frames in the relay
   faults::Injector* injector_ = nullptr;    // of the latest trial
   size_t first_entry_ = 0;                  // of its faults in the record's ledger
@@ -257,11 +318,63 @@ class Campaign {
   Time judged_result_;  // the latest result that a verdict has covered
 };
 
+/// A campaign restarts the application often, and a JVM spends much of its start on optimising and verifying its code.
+/// The user's own options come later, and so take precedence.
+void start_jvms_quickly() {
+  const char* const own = std::getenv("JAVA_TOOL_OPTIONS");
+  const std::string options = "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote ";
+  ::setenv("JAVA_TOOL_OPTIONS", (options + (own != nullptr ? own : "")).c_str(), 1);
+}
+
+Result<Bytes> in_campaign(const SearchContext& context, ClusterShape shape, uint64_t seed,
+                          const std::function<Bytes(Campaign&)>& work) {
+  start_jvms_quickly();
+  const RealOptions& options = context.options;
+  const CampaignScenario made = campaign_scenario(context.subject, shape);
+  const std::unique_ptr<Experiment> experiment = context.settings.experiment_of(made.scenario);
+  const Setup setup = experiment->setup();
+  const Result<std::string> folder =
+      options.keep.empty() ? std::string() : create_new_folder(options.keep, made.scenario.name + "-search");
+  if (!folder) return tl::unexpected(folder.error());
+  const WorldOrder order{.sandbox = {*folder, options.isolated, options.stop},
+                         .roster = setup.roster,
+                         .kafka = options.kafka,
+                         .seed = seed,
+                         .plain_broker = setup.kafka.combined ? setup.kafka.properties : ""};
+  return options.platform(order, [&](const World& world) {
+    Campaign campaign(context, made, *experiment, world);
+    return work(campaign);
+  });
+}
+
 }  // namespace
 
-void run_campaign(const Experiment& experiment, const RealOptions& options, const World& world,
-                  const CampaignOrder& order) {
-  Campaign(experiment, options, world, order).run();
+std::string run_campaign(const SearchContext& context, uint64_t run, size_t first) {
+  const Result<Bytes> done =
+      in_campaign(context, context.agenda.trials()[first].shape, context.settings.seed + run, [&](Campaign& campaign) {
+        campaign.run(run, first);
+        return Bytes();
+      });
+  return done ? "" : done.error().message;
+}
+
+RealOutcome replay_trials(const SearchContext& context, std::span<const Trial> trials, double position, uint64_t seed) {
+  const ClusterShape shape = trials.back().shape;
+  const Result<Bytes> bytes = in_campaign(context, shape, seed, [&](Campaign& campaign) {
+    const std::optional<Record> failed = campaign.replay(trials, position);
+    return failed ? encode(*failed) : Bytes();
+  });
+  if (bytes && bytes->text().empty()) return {{.seed = seed, .outcome = scenarios::Outcome::kHeld}};
+  Result<Record> record = bytes.and_then([](const Bytes& own) { return decode<Record>(own); });
+  if (!record) return {set_up_failure(context.subject.scenario, seed, record.error())};
+  RealOutcome outcome{judge_campaign(context, shape, *record)};
+  outcome.record = std::move(*record);
+  return outcome;
+}
+
+scenarios::RunResult judge_campaign(const SearchContext& context, ClusterShape shape, const Record& record) {
+  const CampaignScenario made = campaign_scenario(context.subject, shape);
+  return judge(*context.settings.experiment_of(made.scenario), record);
 }
 
 }  // namespace wavetank::real

@@ -1,28 +1,21 @@
 // A campaign: one run that takes many trials, and lets the application settle and judges it after each.
 #pragma once
 
-#include <functional>
 #include <span>
 
-#include "real/run/driver.h"
-#include "real/search/board.h"
+#include "real/search/context.h"
 
 namespace wavetank::real {
 
-struct CampaignOrder {
-  uint64_t run = 0;  ///< for its reports
-  size_t first = 0;  ///< a trial that has been claimed for it, and whose shape the experiment has
-  std::span<const Trial> trials;
-  const TrialBoard& board;
-  const Profile& profile;
-  double speed = 1;  ///< of the input's schedule, for Profile::usual_rate()
-  /// Gets the record in which a trial has failed.
-  std::function<void(size_t trial, const Record&)> keep;
-};
+/// Takes `first`, which has been claimed for it, and then other trials of the board until one does not pass. Returns
+/// why the run could not go on, or "". Call it in a process of its own.
+std::string run_campaign(const SearchContext& context, uint64_t run, size_t first);
 
-/// Abandons the run if the application does not work before any fault. Returns after a trial
-/// that did not pass, or when it has no further one.
-void run_campaign(const Experiment& experiment, const RealOptions& options, const World& world,
-                  const CampaignOrder& order);
+/// Repeats `trials` with a campaign's input, rates and pauses, from TrialOutcome::position on and without shortcuts.
+/// The outcome has a record only if one of them did not pass.
+RealOutcome replay_trials(const SearchContext& context, std::span<const Trial> trials, double position, uint64_t seed);
+
+/// The verdict on the record of a campaign that has ended as an ordinary run does.
+scenarios::RunResult judge_campaign(const SearchContext& context, ClusterShape shape, const Record& record);
 
 }  // namespace wavetank::real

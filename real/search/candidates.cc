@@ -7,39 +7,46 @@
 #include <tuple>
 
 #include "real/judge/judge.h"
+#include "real/search/campaign.h"
+#include "scenarios/unconfirmed.h"
 
 namespace wavetank::real {
 namespace {
 
-constexpr uint32_t kMostRunsOfCandidate = 6;
+constexpr uint32_t kMostRunsOfCandidate = 7;
 constexpr Duration kLongestAttempt = 3600_s;
 
 }  // namespace
 
-void SearchContext::tell(const std::string& text) const {
-  settings.tell(fmt::format("{:3}:{:02}  {}", elapsed() / 60_s, elapsed() / 1_s % 60, text));
+void Candidates::add(size_t trial) {
+  auto entry = std::ranges::find(entries_, trial, &Entry::trial);
+  if (entry == entries_.end()) entry = entries_.insert(entry, Entry{trial});
+  if (!context_.agenda.outcome(trial).proven || entry->is_confirmed() || has_enough()) return;
+  take_witness(*entry, trial);
+  if (entry->witness) announce(context_.agenda.trials()[trial]);
 }
 
 bool Candidates::has_begun() const {
   return std::ranges::any_of(entries_, [](const Entry& entry) { return entry.confirmation != nullptr; });
 }
 
-bool Candidates::needs_cores() const {
-  return context_.options.parallel_runs == 1 ? !empty() : std::ranges::any_of(entries_, &Entry::is_likely);
-}
+bool Candidates::has_likely() const { return std::ranges::any_of(entries_, &Entry::is_likely); }
 
 void Candidates::poll(bool may_begin) {
   const bool serial = context_.options.parallel_runs == 1;
   bool second_round = false;
   for (Entry& entry : entries_) {
-    const bool is_turn = serial ? &entry == &entries_.front() : !needs_cores();
-    if (!entry.confirmation && may_begin && is_turn && !has_enough()) begin(entry);
+    const bool is_turn = serial ? &entry == &entries_.front() : !has_likely();
+    if (!entry.confirmation && may_begin && is_turn && (!has_enough() || entry.witness)) begin(entry);
     if (!entry.confirmation) continue;
     if (entry.is_likely() || (is_turn && !std::exchange(second_round, true))) start_attempts(entry);
     for (const scenarios::ChildEnding& ending : entry.runs->wait(0_s)) take_attempt(entry, ending);
   }
   std::erase_if(entries_, [&](Entry& entry) {
-    const bool ends = (entry.confirmation && entry.confirmation->is_done()) || (has_enough() && !entry.is_confirmed());
+    const bool late = scenarios::wall_clock() > context_.settings.deadline && entry.confirmation &&
+                      (entry.is_confirmed() || (!entry.is_likely() && entry.runs->idle()));
+    const bool ends =
+        late || (entry.confirmation && entry.confirmation->is_done()) || (has_enough() && !entry.is_confirmed());
     if (ends) end(entry);
     return ends;
   });
@@ -54,8 +61,9 @@ void Candidates::begin(Entry& entry) {
   const Agenda& agenda = context_.agenda;
   const Trial& trial = agenda.trials()[entry.trial];
   const TrialOutcome& outcome = agenda.outcome(entry.trial);
-  context_.tell(
-      fmt::format("Candidate: {} ({}). Repeating it alone, with real waiting.", trial.description, outcome.reason));
+  if (!entry.witness)
+    context_.tell(
+        fmt::format("Candidate: {} ({}). Repeating it with real waiting.", trial.description, outcome.reason));
   std::optional<std::pair<Trial, Duration>> previous;
   if (const auto before = static_cast<size_t>(outcome.previous); outcome.previous >= 0)
     previous.emplace(agenda.trials()[before], agenda.outcome(before).length);
@@ -70,8 +78,14 @@ void Candidates::start_attempts(Entry& entry) {
     entry.attempts[token] = *attempt;
     ++context_.result.summary.runs;
     entry.runs->start(token, [&, own = *attempt] {
-      const RealOutcome run = run_real(*context_.settings.experiment_of(entry.confirmation->plan(own.plan).scenario),
-                                       own.seed, context_.options);
+      const Confirmation::Plan& plan = entry.confirmation->plan(own.plan);
+      const TrialOutcome& outcome = context_.agenda.outcome(entry.trial);
+      const double position = plan.replayed.size() > 1
+                                  ? context_.agenda.outcome(static_cast<size_t>(outcome.previous)).position
+                                  : outcome.position;
+      const RealOutcome run =
+          plan.replayed.empty() ? run_real(*context_.settings.experiment_of(plan.scenario), own.seed, context_.options)
+                                : replay_trials(context_, plan.replayed, position, token);
       if (run.record && run.result.outcome != scenarios::Outcome::kHeld)
         std::ignore = context_.spool.add(token, *run.record);
       return encode(run.result);
@@ -86,33 +100,63 @@ void Candidates::take_attempt(Entry& entry, const scenarios::ChildEnding& ending
   const bool known = entry.is_confirmed();
   entry.confirmation->finish(attempt, decode<scenarios::RunResult>(ending.answer).value_or(died),
                              scenarios::wall_clock() + ending.wall_time < context_.settings.deadline);
-  if (known || !entry.is_confirmed()) return;
+  const Confirmation::Plan& plan = entry.confirmation->plan(attempt.plan);
+  if (!entry.is_confirmed() && has_failed(plan.runs.back())) take_witness(entry, ending.token);
+  if (!known && entry.is_confirmed()) announce(plan.trial);
+}
+
+void Candidates::take_witness(Entry& entry, uint64_t key) {
+  Result<Record> record = context_.spool.find(key);
+  if (!record) return;
+  const Trial& trial = context_.agenda.trials()[entry.trial];
+  const TrialOutcome& outcome = context_.agenda.outcome(entry.trial);
+  FoundFailure found{scenario_with(context_.subject, trial, outcome.length)};
+  found.run = outcome.position < 0 ? judge(*context_.settings.experiment_of(found.scenario), *record)
+                                   : judge_campaign(context_, trial.shape, *record);
+  found.run.scenario = found.scenario.name;
+  found.record = std::move(*record);
+  if (has_failed(found.run)) entry.witness = std::move(found);
+}
+
+void Candidates::announce(const Trial& trial) {
   ++confirmed_;
   if (!context_.result.summary.found_after) context_.result.summary.found_after = context_.elapsed();
-  context_.tell(fmt::format("Confirmed: {}. Shrinking and repeating the plan.",
-                            entry.confirmation->plan(attempt.plan).trial.description));
+  context_.tell(fmt::format("Confirmed: {}. Shrinking and repeating the plan.", trial.description));
 }
 
 void Candidates::end(Entry& entry) {
   using enum scenarios::SearchedFault::State;
   entry.runs.reset();
   const std::string reason = context_.agenda.outcome(entry.trial).reason;
-  if (entry.is_confirmed()) {
-    keep_failure(entry, *entry.confirmation->failed_plan());
-    return context_.agenda.conclude(entry.trial, kFailed, reason);
+  if (const Confirmation::Plan* const plan = entry.failed_plan())
+    keep_failure(entry, *plan);
+  else if (entry.witness)
+    keep_witness(entry, *entry.witness);
+  if (entry.is_confirmed()) return context_.agenda.conclude(entry.trial, kFailed, reason);
+  std::string sequel = "the search ended before that was confirmed";
+  if (entry.confirmation && entry.confirmation->is_done()) {
+    const auto [held, runs] = entry.confirmation->passed_runs();
+    context_.tell(fmt::format("Not confirmed: {} passed {} of {} runs.",
+                              context_.agenda.trials()[entry.trial].description, held, runs));
+    sequel = fmt::format("then passed {} of {} runs of its own", held, runs);
   }
-  if (!entry.confirmation || !entry.confirmation->is_done())
-    return context_.agenda.conclude(
-        entry.trial, kDoubtful,
-        fmt::format("it failed once ({}), and the search ended before that was confirmed", reason));
-  const auto [held, runs] = entry.confirmation->passed_runs();
-  context_.tell(fmt::format("Not confirmed: {} passed {} of {} runs.",
-                            context_.agenda.trials()[entry.trial].description, held, runs));
-  context_.agenda.conclude(
-      entry.trial, kDoubtful,
-      fmt::format("it failed once ({}), and then passed {} of {} runs of its own", reason, held, runs));
-  if (Result<Record> record = context_.spool.find(entry.trial))
+  context_.agenda.conclude(entry.trial, kDoubtful,
+                           fmt::format("{} ({}), and {}", scenarios::kFailedOnce, reason, sequel));
+  if (Result<Record> record = context_.spool.find(entry.trial); record && !has_enough())
     context_.result.unconfirmed.push_back(std::move(*record));
+}
+
+void Candidates::keep_witness(const Entry& entry, FoundFailure witness) {
+  const uint32_t own = context_.agenda.outcome(entry.trial).position < 0 ? 1 : 0;
+  if (std::optional<scenarios::RealRun>& real = witness.run.real) {
+    real->failed_repeats = own;
+    real->repeats = own + static_cast<uint32_t>(entry.confirmation ? entry.confirmation->plan(0).runs.size() : 0);
+  }
+  if (own == 0)
+    witness.run.caveats.emplace_back(
+        "This failure came in a run of the search that took no shortcut, and its record proves it. The reproducer has "
+        "only the last fault and a steady input, and has not failed so far. Check a fix with the whole search.");
+  context_.result.failures.push_back(std::move(witness));
 }
 
 void Candidates::keep_failure(const Entry& entry, const Confirmation::Plan& plan) {

@@ -6,34 +6,18 @@
 #include <memory>
 #include <optional>
 
-#include "real/record/spool.h"
-#include "real/search/agenda.h"
 #include "real/search/confirmation.h"
-#include "real/search/search.h"
-#include "scenarios/suite/pool.h"
+#include "real/search/context.h"
 
 namespace wavetank::real {
-
-/// What the parts of one search share.
-struct SearchContext {
-  SearchSubject subject;
-  const SearchSettings& settings;
-  RealOptions options;
-  Spool spool;  ///< has the record of a candidate under the number of its trial
-  Agenda agenda;
-  SearchResult result = {};
-
-  Duration elapsed() const { return scenarios::wall_clock() - settings.began; }
-  /// A line of progress, with the time.
-  void tell(const std::string& text) const;
-};
 
 class Candidates {
  public:
   /// `context` must outlive it.
   explicit Candidates(SearchContext& context) : context_(context) {}
 
-  void add(size_t trial) { entries_.push_back({trial}); }
+  /// The agenda has the trial's outcome. A trial comes a second time when its own run has proven the damage.
+  void add(size_t trial);
   /// Starts runs and takes their results. With `may_begin`, also for a candidate that has had none.
   void poll(bool may_begin);
   /// Ends all runs, and enters what is known by now into the result.
@@ -41,8 +25,8 @@ class Candidates {
 
   bool empty() const { return entries_.empty(); }
   bool has_begun() const;
-  /// Whether a failure is likely enough for the search to stand back.
-  bool needs_cores() const;
+  /// Whether a failure is so likely that other candidates wait.
+  bool has_likely() const;
   bool has_enough() const { return confirmed_ >= context_.settings.max_fail; }
 
  private:
@@ -51,14 +35,20 @@ class Candidates {
     std::unique_ptr<Confirmation> confirmation = {};
     std::unique_ptr<scenarios::ProcessPool> runs = {};
     std::map<uint64_t, Confirmation::Attempt> attempts = {};  // by token
+    /// A failure without shortcuts that no scenario of the confirmation has shown.
+    std::optional<FoundFailure> witness = {};
 
-    bool is_confirmed() const { return confirmation && confirmation->failed_plan() != nullptr; }
+    bool is_confirmed() const { return witness || failed_plan() != nullptr; }
+    const Confirmation::Plan* failed_plan() const { return confirmation ? confirmation->failed_plan() : nullptr; }
     bool is_likely() const { return confirmation && !confirmation->is_doubtful(); }
   };
 
   void begin(Entry& entry);
   void start_attempts(Entry& entry);
   void take_attempt(Entry& entry, const scenarios::ChildEnding& ending);
+  void take_witness(Entry& entry, uint64_t key);
+  void announce(const Trial& trial);
+  void keep_witness(const Entry& entry, FoundFailure witness);
   void end(Entry& entry);
   void keep_failure(const Entry& entry, const Confirmation::Plan& plan);
 

@@ -18,17 +18,6 @@ constexpr int64_t kMostTriesInRun = 4;
 constexpr Duration kLongestRepeatedPlan = 40_s;
 constexpr Duration kShortestShrunkFault = 20_s;
 
-bool has_failed(const scenarios::RunResult& run) {
-  return run.outcome == scenarios::Outcome::kViolated || run.outcome == scenarios::Outcome::kNotConverged;
-}
-
-bool fails_alike(const scenarios::RunResult& one, const scenarios::RunResult& other) {
-  const auto pattern = [](const scenarios::RunResult& run) {
-    return run.real && run.real->cause ? run.real->cause->pattern : "";
-  };
-  return scenarios::violated_by(one) == scenarios::violated_by(other) && pattern(one) == pattern(other);
-}
-
 /// Without one fault that no other waits for, and then with a quarter of the time for a long fault of messages.
 std::vector<Trial> smaller_trials(const Trial& trial) {
   std::vector<Trial> smaller;
@@ -51,6 +40,17 @@ std::vector<Trial> smaller_trials(const Trial& trial) {
 
 }  // namespace
 
+bool has_failed(const scenarios::RunResult& run) {
+  return run.outcome == scenarios::Outcome::kViolated || run.outcome == scenarios::Outcome::kNotConverged;
+}
+
+bool fails_alike(const scenarios::RunResult& one, const scenarios::RunResult& other) {
+  const auto pattern = [](const scenarios::RunResult& run) {
+    return run.real && run.real->cause ? run.real->cause->pattern : "";
+  };
+  return scenarios::violated_by(one) == scenarios::violated_by(other) && pattern(one) == pattern(other);
+}
+
 const scenarios::RunResult* Confirmation::Plan::first_failure() const {
   const auto found = std::ranges::find_if(runs, has_failed);
   return found == runs.end() ? nullptr : &*found;
@@ -61,7 +61,15 @@ uint32_t Confirmation::Plan::failures() const { return static_cast<uint32_t>(std
 Confirmation::Confirmation(const SearchSubject& subject, const Trial& trial, const TrialOutcome& outcome,
                            std::optional<std::pair<Trial, Duration>> previous)
     : subject_(subject), previous_(std::move(previous)) {
-  ask_for(add_plan(trial, outcome.length), kRepeats);
+  const bool replays = outcome.position >= 0 && !outcome.proven;
+  ask_for(add_plan(trial, outcome.length), replays ? kRunsOfVariant : kRepeats);
+  if (replays) ask_for_replay({trial}, 1);
+}
+
+void Confirmation::ask_for_replay(std::vector<Trial> trials, uint64_t runs) {
+  const size_t plan = add_plan(plans_.front().trial, plans_.front().length);
+  plans_[plan].replayed = std::move(trials);
+  ask_for(plan, runs);
 }
 
 size_t Confirmation::add_plan(Trial trial, Duration length) {
@@ -82,16 +90,16 @@ std::optional<Confirmation::Attempt> Confirmation::next_attempt() {
   return attempt;
 }
 
-void Confirmation::finish(Attempt attempt, scenarios::RunResult run, bool may_shrink) {
+void Confirmation::finish(Attempt attempt, scenarios::RunResult run, bool has_time) {
   --running_;
-  if (!first_ && has_failed(run)) first_ = smallest_ = attempt.plan;
+  if (!first_ && has_failed(run) && plans_[attempt.plan].replayed.empty()) first_ = smallest_ = attempt.plan;
   plans_[attempt.plan].runs.push_back(std::move(run));
-  while (running_ == 0 && waiting_.empty() && !is_done()) advance(may_shrink);
+  while (running_ == 0 && waiting_.empty() && !is_done()) advance(has_time);
 }
 
-void Confirmation::advance(bool may_shrink) {
+void Confirmation::advance(bool has_time) {
   if (!smallest_) {
-    stage_ = stage_ == Stage::kAlone ? Stage::kAgain : Stage::kDone;
+    stage_ = stage_ == Stage::kAlone && has_time ? Stage::kAgain : Stage::kDone;
     if (!is_done()) try_again();
     return;
   }
@@ -101,9 +109,9 @@ void Confirmation::advance(bool may_shrink) {
     has_shrunk = failure != nullptr && fails_alike(*failure, *plans_[*smallest_].first_failure());
     if (has_shrunk) smallest_ = i;
   }
-  stage_ = has_shrunk && may_shrink      ? Stage::kShrinking
-           : stage_ == Stage::kRepeating ? Stage::kDone
-                                         : Stage::kRepeating;
+  stage_ = has_shrunk && has_time                     ? Stage::kShrinking
+           : stage_ == Stage::kRepeating || !has_time ? Stage::kDone
+                                                      : Stage::kRepeating;
   if (stage_ == Stage::kShrinking) try_smaller();
   if (stage_ == Stage::kRepeating) ask_for(*smallest_, kRepeats - std::min(kRepeats, plans_[*smallest_].started));
 }
@@ -111,6 +119,8 @@ void Confirmation::advance(bool may_shrink) {
 /// A failure that needs luck gets several tries in each run, and one that needs an earlier fault gets that.
 void Confirmation::try_again() {
   const Plan& own = plans_.front();
+  if (!plans_.back().replayed.empty() && plans_.back().failures() == 0)
+    ask_for_replay(previous_ ? std::vector{previous_->first, own.trial} : std::vector{own.trial}, kRunsOfVariant);
   const Duration period = 1_s * (own.length / 1_s + 1);
   Trial repeated = own.trial;
   const bool repeatable = !repeated.fresh && std::ranges::none_of(repeated.faults, &faults::Fault::permanent);

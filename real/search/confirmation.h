@@ -11,6 +11,10 @@
 
 namespace wavetank::real {
 
+bool has_failed(const scenarios::RunResult& run);
+/// By the same checks, and with the same cause.
+bool fails_alike(const scenarios::RunResult& one, const scenarios::RunResult& other);
+
 class Confirmation {
  public:
   struct Plan {
@@ -19,6 +23,8 @@ class Confirmation {
     Duration length;
     std::vector<scenarios::RunResult> runs = {};
     uint64_t started = 0;
+    /// If it has any, these are repeated with the input, rates and pauses of their campaign, in place of the scenario.
+    std::vector<Trial> replayed = {};
 
     /// Null if no run has failed.
     const scenarios::RunResult* first_failure() const;
@@ -35,14 +41,15 @@ class Confirmation {
 
   /// Nothing while the attempts that decide on the next ones have not ended.
   std::optional<Attempt> next_attempt();
-  void finish(Attempt attempt, scenarios::RunResult run, bool may_shrink);
+  /// Without `has_time`, no further round begins.
+  void finish(Attempt attempt, scenarios::RunResult run, bool has_time);
 
   const Plan& plan(size_t index) const { return plans_[index]; }
-  /// The smallest plan that has failed; null while none has.
+  /// The smallest plan whose scenario has failed; null while none has.
   const Plan* failed_plan() const;
   /// How many of all its runs have passed, and how many there were.
   std::pair<size_t, size_t> passed_runs() const;
-  /// Whether it has had a first round without a failure, so that the search should go on beside it.
+  /// Whether it has had a first round without a failure, so that other candidates go first.
   bool is_doubtful() const { return stage_ == Stage::kAgain && !first_; }
   bool is_done() const { return stage_ == Stage::kDone; }
   /// Nothing unless failed_plan() is smaller than the plan that failed first.
@@ -53,7 +60,8 @@ class Confirmation {
 
   size_t add_plan(Trial trial, Duration length);
   void ask_for(size_t plan, uint64_t runs);
-  void advance(bool may_shrink);
+  void ask_for_replay(std::vector<Trial> trials, uint64_t runs);
+  void advance(bool has_time);
   void try_again();
   void try_smaller();
 

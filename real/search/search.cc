@@ -21,9 +21,9 @@ namespace {
 
 using State = scenarios::SearchedFault::State;
 
-constexpr uint32_t kRunsPerCore = 7;
+constexpr uint32_t kRunsPerCore = 10;
 constexpr uint32_t kMostRuns = 64;
-/// Below the first share of the cores, a run is added. Above the second, runs wait before their next trial.
+/// Below the first share of the cores, a run is added. Above the second, runs begin only trials that mostly wait.
 constexpr double kBusyShare = 0.75;
 constexpr double kOverloadedShare = 0.95;
 constexpr uint64_t kMemoryOfRun = uint64_t{3} << 29;
@@ -54,20 +54,22 @@ std::vector<Trial> trials_of_shard(const SearchSubject& subject, const SearchSet
 
 class Search {
  public:
-  Search(SearchContext& context, TrialBoard board) : context_(context), board_(std::move(board)) {}
+  explicit Search(SearchContext& context) : context_(context) {}
 
   SearchResult run() {
     settings_.tell(fmt::format("Searching. The standard set has {} faults.", agenda_.standard_count()));
-    while (!is_stopped() && (!is_over() || candidates_.has_begun())) {
+    resume();
+    while (!is_stopped() && (!is_over() || candidates_.has_begun() || (has_time() && !candidates_.empty()))) {
       const std::vector<scenarios::ChildEnding> endings = searching_.wait(100_ms);
       for (auto& [run, outcome] : board_.take_reports()) take_report(run, std::move(outcome));
       for (const scenarios::ChildEnding& ending : endings) take_ending(ending);
-      candidates_.poll(!is_over() && (options_.parallel_runs > 1 || runs_.empty()));
+      const bool serial = options_.parallel_runs == 1;
+      candidates_.poll(has_time() && (!serial || searching_.idle()));
       measure_load();
-      board_.set_paused(candidates_.needs_cores() ||
-                        (load_share_ > kOverloadedShare && runs_.size() > 2 * settings_.cores));
+      board_.set_overloaded(!options_.deterministic && load_share_ > kOverloadedShare &&
+                            runs_.size() > 2 * settings_.cores);
       if (is_over()) searching_.kill_all();
-      if (!is_over() && !board_.is_paused()) start_run();
+      if (!is_over() && (!serial || candidates_.empty())) start_run();
       if (searching_.idle()) ::usleep(50'000);
       tell_progress();
     }
@@ -80,11 +82,43 @@ class Search {
     size_t trial = 0;  ///< that it has claimed last
     ClusterShape shape;
     bool began = false;
+    Time since = scenarios::wall_clock();  ///< its latest report
   };
 
   bool is_stopped() const { return options_.stop != nullptr && *options_.stop != 0; }
-  bool is_over() const {
-    return exhausted_ || candidates_.has_enough() || scenarios::wall_clock() > settings_.deadline;
+  bool has_time() const { return scenarios::wall_clock() <= settings_.deadline; }
+  bool is_over() const { return exhausted_ || candidates_.has_enough() || !has_time(); }
+
+  void resume() {
+    agenda_.resume(settings_.earlier);
+    for (size_t index = 0; index < agenda_.standard_count(); ++index)
+      if (agenda_.outcome(index).state != State::kNotTried) board_.claim(index);
+    if (agenda_.standard_tried() == 0) return;
+    settings_.tell(result_.summary.limits.emplace_back(
+        fmt::format("{} faults are taken from earlier searches, which assumes that the application has not changed.",
+                    agenda_.standard_tried())));
+  }
+
+  /// Each open trial takes its own waiting, and as much besides as the finished ones did.
+  std::string estimate() const {
+    if (timed_trials_ == 0 || result_.summary.standard_time) return {};
+    Duration sum;
+    Duration longest;
+    for (size_t index = 0; index < agenda_.standard_count(); ++index) {
+      if (agenda_.outcome(index).state != State::kNotTried) continue;
+      const Duration own = (waiting_of(index) + overhead_ / timed_trials_) / (board_.is_claimed(index) ? 2 : 1);
+      sum += own;
+      longest = std::max(longest, own);
+    }
+    // Runs are added until the cores are busy.
+    const int64_t runs = std::max<int64_t>(std::ssize(runs_), (std::ssize(runs_) + options_.parallel_runs + 1) / 2);
+    const Duration whole = context_.elapsed() + std::max(sum / runs, longest);
+    return fmt::format("; the set will take about {} min{}", whole / 60_s + 1,
+                       settings_.began + whole > settings_.deadline ? ", so raise --budget or use --resume" : "");
+  }
+
+  Duration waiting_of(size_t index) const {
+    return options_.deterministic ? 0_s : waiting_time(agenda_.trials()[index]);
   }
 
   void tell_progress() {
@@ -92,15 +126,14 @@ class Search {
       result_.summary.standard_time = context_.elapsed();
       if (!is_over()) context_.tell("The standard set is complete. Combinations get the rest of the budget.");
     }
-    if (scenarios::wall_clock() > settings_.deadline && candidates_.has_begun() && !std::exchange(told_overtime_, true))
-      context_.tell("The budget has ended. A candidate is still being repeated, which can take some minutes.");
-    if (context_.elapsed() < next_progress_ || candidates_.needs_cores() || is_over()) return;
+    if (!has_time() && candidates_.has_begun() && !std::exchange(told_overtime_, true))
+      context_.tell("The budget has ended. Waiting for the runs that repeat a candidate.");
+    if (context_.elapsed() < next_progress_ || timed_trials_ == 0 || is_over()) return;
     next_progress_ = context_.elapsed() + kProgressPeriod;
-    if (agenda_.standard_tried() > 0)
-      context_.tell(fmt::format(
-          "{} of {} standard faults{} tried; {} at once", agenda_.standard_tried(), agenda_.standard_count(),
-          agenda_.combinations_tried() > 0 ? fmt::format(" and {} combinations", agenda_.combinations_tried()) : "",
-          runs_.size() == 1 ? "1 run" : fmt::format("{} runs", runs_.size())));
+    context_.tell(fmt::format(
+        "{} of {} standard faults{} tried; {} at once{}", agenda_.standard_tried(), agenda_.standard_count(),
+        agenda_.combinations_tried() > 0 ? fmt::format(" and {} combinations", agenda_.combinations_tried()) : "",
+        runs_.size() == 1 ? "1 run" : fmt::format("{} runs", runs_.size()), estimate()));
   }
 
   void measure_load() {
@@ -114,7 +147,8 @@ class Search {
 
   bool has_room() {
     if (searching_.full() || scenarios::wall_clock() + kShortestRun > settings_.deadline) return false;
-    return runs_.size() < 2 * settings_.cores || (std::exchange(may_grow_, false) && available_memory() > kMemoryOfRun);
+    return (runs_.size() < 2 * settings_.cores && !candidates_.has_likely()) ||
+           (std::exchange(may_grow_, false) && available_memory() > kMemoryOfRun);
   }
 
   /// One that no running campaign could take comes first, unless its turn is far off.
@@ -125,8 +159,11 @@ class Search {
          ++index) {
       if (board_.is_claimed(index)) continue;
       const auto could_take = [&](const auto& run) { return run.second.shape == trials[index].shape; };
-      if (trials[index].fresh || trials[index].alone || std::ranges::none_of(runs_, could_take)) return index;
-      if (!first) first = index;
+      const auto takers = std::ranges::count_if(runs_, could_take);
+      if (trials[index].fresh || trials[index].alone || takers == 0) return index;
+      // A replicated cluster costs four servers, so only a trial that would hold up the others gets a further one.
+      const bool costly = subject_.divisible && trials[index].shape.brokers > trials.front().shape.brokers;
+      if (!first && (!costly || takers < settings_.cores / 2 || waiting_time(trials[index]) > 0_s)) first = index;
     }
     return first;
   }
@@ -134,7 +171,8 @@ class Search {
   void start_run() {
     if (!has_room()) return;
     const size_t wanted = kCombinationsPerRun * options_.parallel_runs;
-    if (options_.combinations && !next_trial() && agenda_.trials().size() + wanted <= TrialBoard::kMostTrials)
+    if (options_.combinations && agenda_.standard_tried() == agenda_.standard_count() && !next_trial() &&
+        agenda_.trials().size() + wanted <= TrialBoard::kMostTrials)
       agenda_.add_combinations(wanted);
     const std::optional<size_t> index = next_trial();
     exhausted_ = !index && runs_.empty() && candidates_.empty();
@@ -144,38 +182,17 @@ class Search {
     ++result_.summary.runs;
     result_.summary.parallel_runs = std::max(result_.summary.parallel_runs, static_cast<uint32_t>(runs_.size()));
     searching_.start(token, [&] {
-      return Bytes::copy_of(subject_.divisible && !agenda_.trials()[*index].alone ? campaign(token, *index)
-                                                                                  : single_run(token, *index));
+      return Bytes::copy_of(subject_.divisible && !agenda_.trials()[*index].alone
+                                ? run_campaign(context_, token, *index)
+                                : single_run(token, *index));
     });
   }
 
-  /// In its own process. These two return why the run could not go on, or "".
-  std::string campaign(uint64_t token, size_t first) const {
-    const CampaignScenario made = campaign_scenario(subject_, agenda_.trials()[first].shape);
-    const std::unique_ptr<Experiment> experiment = settings_.experiment_of(made.scenario);
-    const CampaignOrder order{
-        token, first, agenda_.trials(), board_, subject_.profile, made.speed, [&](size_t trial, const Record& record) {
-          std::ignore = context_.spool.add(trial, record);
-        }};
-    const Result<std::string> folder =
-        options_.keep.empty() ? std::string() : create_new_folder(options_.keep, made.scenario.name + "-search");
-    const auto work = [&](const World& world) {
-      run_campaign(*experiment, options_, world, order);
-      return Bytes();
-    };
-    const Result<Bytes> done = folder.and_then([&](const std::string& path) {
-      return options_.platform({{path, options_.isolated, options_.stop},
-                                experiment->setup().roster,
-                                options_.kafka,
-                                settings_.seed + token},
-                               work);
-    });
-    return done ? "" : done.error().message;
-  }
-
+  /// In its own process. Returns why the run could not go on, or "".
   std::string single_run(uint64_t token, size_t index) const {
     const Trial& trial = agenda_.trials()[index];
-    TrialOutcome outcome{.trial = static_cast<uint32_t>(index), .length = planned_length(trial, subject_.profile)};
+    TrialOutcome outcome{
+        .trial = static_cast<uint32_t>(index), .length = planned_length(trial, subject_.profile), .position = -1};
     const scenarios::Scenario scenario = scenario_with(subject_, trial, outcome.length);
     const RealOutcome run = run_real(*settings_.experiment_of(scenario), settings_.seed, options_);
     if (!run.record || !run.result.real) return run.result.trouble.substr(0, run.result.trouble.find('\n'));
@@ -188,6 +205,10 @@ class Search {
     outcome.reason = violated != run.result.findings.end() ? violated->invariant + ": " + violated->summary
                      : judged.reasons.empty()              ? ""
                                                            : judged.reasons.front();
+    outcome.proven =
+        outcome.state == State::kFailed && std::ranges::any_of(run.result.findings, [](const Finding& each) {
+          return each.verdict == Verdict::kViolated && each.invariant != "convergence" && each.invariant != "exits";
+        });
     outcome.exits = run.result.real->exits;
     outcome.orders = orders_in(*run.record, Time{});
     if (outcome.state == State::kFailed) std::ignore = context_.spool.add(index, *run.record);
@@ -201,15 +222,18 @@ class Search {
     if (const auto run = runs_.find(token); run != runs_.end()) {
       std::tie(run->second.trial, run->second.began) = std::pair(index, true);
       failed_starts_.erase(run->second.shape);
+      const Duration taken = scenarios::wall_clock() - std::exchange(run->second.since, scenarios::wall_clock());
+      if (state == State::kPassed || state == State::kNoEffect) {
+        overhead_ += std::max(taken - waiting_of(index), 0_s);
+        ++timed_trials_;
+      }
     }
     if (outcome.ran_dry && outcome.previous < 0) agenda_.trial(index).alone = true;
-    if (state == State::kNotTried) return;
+    if (state == State::kNotTried || agenda_.outcome(index).state == State::kFailed) return;
     // A candidate counts as untried until its confirmation has ended.
-    if (state == State::kFailed) {
-      outcome.state = State::kNotTried;
-      candidates_.add(index);
-    }
+    if (state == State::kFailed) outcome.state = State::kNotTried;
     agenda_.note(std::move(outcome));
+    if (state == State::kFailed) candidates_.add(index);
     for (size_t other = 0; state == State::kNoEffect && other < agenda_.standard_count(); ++other)
       if (!board_.is_claimed(other) && agenda_.is_pointless(other) && board_.claim(other))
         agenda_.conclude(other, State::kNoEffect,
@@ -266,7 +290,7 @@ class Search {
   const RealOptions& options_ = context_.options;
   Agenda& agenda_ = context_.agenda;
   SearchResult& result_ = context_.result;
-  TrialBoard board_;
+  TrialBoard& board_ = context_.board;
   Candidates candidates_{context_};
   scenarios::ProcessPool searching_{{options_.parallel_runs, kLongestRun}};
   std::map<uint64_t, Run> runs_;  // by token
@@ -279,7 +303,9 @@ class Search {
   bool was_idle_ = false;
   bool may_grow_ = false;
   Time next_measurement_;
-  Duration next_progress_;
+  Duration next_progress_ = 60_s;
+  Duration overhead_;  // of the timed trials, beyond their waiting
+  int64_t timed_trials_ = 0;
 };
 
 }  // namespace
@@ -292,8 +318,9 @@ Result<SearchResult> search_for_failure(SearchSubject subject, const SearchSetti
   RealOptions options = settings.options;
   options.parallel_runs = most_runs(settings);
   Agenda agenda(trials_of_shard(subject, settings), subject.profile, settings.seed + settings.shard);
-  SearchContext context{std::move(subject), settings, std::move(options), std::move(*spool), std::move(agenda)};
-  return Search(context, std::move(*board)).run();
+  SearchContext context{std::move(subject), settings,          std::move(options),
+                        std::move(*spool),  std::move(*board), std::move(agenda)};
+  return Search(context).run();
 }
 
 }  // namespace wavetank::real

@@ -17,7 +17,7 @@ struct SearchSettings {
   std::function<void(const std::string&)> tell;  ///< a line of progress
   RealOptions options;
   Time began;     ///< by scenarios::wall_clock()
-  Time deadline;  ///< likewise; only a confirmation that has begun goes on after it
+  Time deadline;  ///< likewise; only the runs of a confirmation that have begun go on after it
   uint32_t cores = 1;
   uint32_t jobs = 0;  ///< the most runs at once; 0: as many as the cores and the memory allow
   uint32_t shard = 1;
@@ -25,6 +25,7 @@ struct SearchSettings {
   uint64_t max_fail = 1;
   uint64_t seed = 1;
   Duration longest_error = 60_s;
+  std::vector<scenarios::SearchedFault> earlier = {};  ///< what earlier searches of the same application have tried
 };
 
 struct FoundFailure {

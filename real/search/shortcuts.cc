@@ -49,6 +49,7 @@ Time Shortcuts::eviction_time(const Member& member) const {
 void Shortcuts::evict(const Member& member) {
   const Duration left = member.heard + profile_.session - site_.now();
   if (left <= 0_s) return;
+  any_taken_ = true;
   site_.annotate(member.seen.client, "its session is ended early");
   const World& world = site_.world;
   send_eviction(world.sockets, world.network.address_of(member.seen.server), world.kafka.eviction(member.seen));
@@ -63,6 +64,7 @@ void Shortcuts::evict(const Member& member) {
 void Shortcuts::skip(Duration time) {
   site_.cluster.skip(time);
   saved_ += time;
+  any_taken_ = true;
 }
 
 void Shortcuts::poll(bool enabled) {

@@ -18,6 +18,7 @@ class Shortcuts {
   void poll(bool enabled);
   /// The waiting that was saved since the last call.
   Duration take_saved() { return std::exchange(saved_, {}); }
+  bool any_taken() const { return any_taken_; }
 
  private:
   struct Member {
@@ -38,6 +39,7 @@ class Shortcuts {
   std::map<std::string, Member> members_;  // by id
   std::map<NodeId, uint32_t> joined_;      // the latest incarnation that has asked to join
   Duration saved_;
+  bool any_taken_ = false;
 };
 
 }  // namespace wavetank::real

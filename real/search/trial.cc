@@ -41,6 +41,16 @@ Duration planned_length(const Trial& trial, const Profile& profile) {
   return std::max(longest, restart) + profile.commit_period() + profile.startup + 2_s;
 }
 
+Duration waiting_time(const Trial& trial) {
+  Duration longest;
+  for (const faults::Fault& fault : trial.faults) {
+    if (fault.kind == "rolling_deploy") return 80_s;
+    if (trial.real_waiting || (fault.kind != "kill" && fault.kind != "stop" && fault.kind != "pause"))
+      longest = std::max(longest, fault.lasting.value_or(0_s) / (fault.until ? 2 : 1));
+  }
+  return longest;
+}
+
 std::vector<uint64_t> orders_in(const Record& record, Time from) {
   std::multimap<Time, std::pair<NodeId, uint64_t>> steps;
   for (auto each = std::ranges::lower_bound(record.exchanges, from, {}, &Exchange::at); each != record.exchanges.end();

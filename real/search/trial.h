@@ -34,7 +34,7 @@ struct Trial {
 
 struct TrialOutcome {
   uint32_t trial = 0;
-  /// kFailed is only a candidate, until a run of its own confirms it.
+  /// kFailed is only a candidate, unless it is `proven`.
   scenarios::SearchedFault::State state = scenarios::SearchedFault::State::kNotTried;
   std::string reason = {};
   bool stuck = false;     ///< the application did not catch up
@@ -43,13 +43,18 @@ struct TrialOutcome {
   std::vector<scenarios::ProcessExit> exits = {};
   std::vector<uint64_t> orders = {};  ///< as orders_in()
   bool ran_dry = false;  ///< the input ended before the application had recovered, so the trial is kNotTried
+  bool proven = false;   ///< its run took no shortcut, and ended with damaged output
+  double position = 0;   ///< the share of the input that its campaign had sent before it; -1: it ran alone
 };
-BOOST_DESCRIBE_STRUCT(TrialOutcome, (), (trial, state, reason, stuck, length, previous, exits, orders, ran_dry))
+BOOST_DESCRIBE_STRUCT(TrialOutcome, (),
+                      (trial, state, reason, stuck, length, previous, exits, orders, ran_dry, proven, position))
 
 /// `faults` as they are if their trial begins at `start`, with `prefix` before their ids.
 std::vector<faults::Fault> shifted(std::vector<faults::Fault> faults, Duration start, const std::string& prefix = {});
 /// An upper bound for TrialOutcome::length.
 Duration planned_length(const Trial& trial, const Profile& profile);
+/// For about how long its faults leave the cores idle in a campaign.
+Duration waiting_time(const Trial& trial);
 
 /// A hash of each sequence of three requests, replies or signals of one worker from `from` on, without idle polling.
 /// Ascending, and each once.

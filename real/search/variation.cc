@@ -52,7 +52,10 @@ scenarios::Scenario without_faults_and_limits(scenarios::Scenario scenario) {
 CampaignScenario campaign_scenario(const SearchSubject& subject, ClusterShape shape) {
   CampaignScenario made{with_shape(subject, shape)};
   const Profile& profile = subject.profile;
-  if (const Variations& vary = variations_of(made.scenario); vary.input(made.scenario) == Variations::Input::kGenerated)
+  made.scenario.expect.exits.reset();  // it applies to each trial
+  const Variations& vary = variations_of(made.scenario);
+  made.endless = vary.input(made.scenario) == Variations::Input::kGenerated;
+  if (made.endless)
     vary.set_input(made.scenario, kEndlessInput, profile.usual_rate() / profile.rate);
   else
     made.speed = std::min(profile.rate, kSparingRate) / profile.rate;

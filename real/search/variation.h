@@ -22,7 +22,8 @@ scenarios::Scenario without_faults_and_limits(scenarios::Scenario scenario);
 
 struct CampaignScenario {
   scenarios::Scenario scenario;
-  double speed = 1;  ///< as CampaignOrder
+  double speed = 1;      ///< of the input's schedule, for Profile::usual_rate()
+  bool endless = false;  ///< the input is generated
 };
 CampaignScenario campaign_scenario(const SearchSubject& subject, ClusterShape shape);
 

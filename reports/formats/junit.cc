@@ -12,6 +12,7 @@
 #include "reports/consumer_text.h"
 #include "reports/drops.h"
 #include "reports/format_remarks.h"
+#include "reports/search_text.h"
 #include "reports/shrunk_text.h"
 #include "reports/summary.h"
 #include "reports/verdict.h"
@@ -105,13 +106,15 @@ class ScenarioCases {
   Tally write(const Comparison* comparison) {
     const std::vector<const scenarios::RunResult*> runs = runs_of_scenario(suite_, scenario_);
     for (const scenarios::RunResult* run : runs) add_run(*run);
+    for (const scenarios::RealSearch& search : suite_.real_searches)
+      for (const scenarios::SearchedFault& fault : search.faults)
+        if (search.scenario == scenario_.name) add_fault(fault);
     add_verdict();
     if (comparison) add_comparison(*comparison);
     const std::vector<WaivedCheck> waived = waived_checks(runs);
-    for (const WaivedCheck& check : waived)
-      set(add_case("check " + check.check).append_child("skipped"), "message", check.sentence(runs.size()));
+    for (const WaivedCheck& check : waived) skip(add_case("check " + check.check), check.sentence(runs.size()));
     tally_.write(node_);
-    if (!waived.empty()) set(node_, "skipped", std::to_string(waived.size()));
+    if (skipped_ > 0) set(node_, "skipped", std::to_string(skipped_));
     return tally_;
   }
 
@@ -126,6 +129,22 @@ class ScenarioCases {
     ++tally_.tests;
     tally_.time += time;
     return test;
+  }
+
+  void skip(pugi::xml_node test, const std::string& reason) {
+    set(test.append_child("skipped"), "message", reason);
+    ++skipped_;
+  }
+
+  void add_fault(const scenarios::SearchedFault& fault) {
+    using enum scenarios::SearchedFault::State;
+    const pugi::xml_node test = add_case(fault.description);
+    if (fault.state == kPassed) return;
+    if (fault.state == kNotTried || fault.state == kNoEffect) return skip(test, state_text(fault));
+    const bool failed = fault.state == kFailed;
+    ++(failed ? tally_.failures : tally_.errors);
+    add_problem(test, failed ? "failure" : "error", failed ? "failed" : "inconclusive", fault.reason,
+                state_text(fault));
   }
 
   void add_run(const scenarios::RunResult& run) {
@@ -170,6 +189,7 @@ class ScenarioCases {
   std::string name_;
   std::map<std::string, uint64_t>& taken_;
   Tally tally_;
+  uint64_t skipped_ = 0;
 };
 
 /// The whole as a test case of its own, where no other says that it is not good: interrupted, or nothing ran.

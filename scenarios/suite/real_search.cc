@@ -19,9 +19,9 @@ std::vector<std::string> search_doubts(const RealSearch& search) {
   std::vector<std::string> doubts;
   const auto is_left = [](const SearchedFault& fault) { return fault.standard && fault.state == kNotTried; };
   if (const auto left = std::ranges::count_if(search.faults, is_left); left > 0)
-    doubts.push_back(
-        fmt::format("{} of the {} standard faults were not tried; raise --budget, or use --shard or more cores", left,
-                    std::ranges::count(search.faults, true, &SearchedFault::standard)));
+    doubts.push_back(fmt::format(
+        "{} of the {} standard faults were not tried; raise --budget, or use --resume, --shard or more cores", left,
+        std::ranges::count(search.faults, true, &SearchedFault::standard)));
   else if (faults_in(search, kPassed) == 0)
     doubts.emplace_back("no fault was injected and judged");
   size_t listed = 0;

@@ -165,7 +165,15 @@ TEST(SearchConfirmation, a_failure_that_the_previous_trial_has_caused_is_confirm
   Confirmation harmless(subject, previous.first, {.length = 5_s}, std::nullopt);
   confirm_all(harmless, "drop");
   EXPECT_EQ(harmless.failed_plan(), nullptr);
-  EXPECT_EQ(harmless.passed_runs(), (std::pair<size_t, size_t>(6, 6)));
+  EXPECT_EQ(harmless.passed_runs(), (std::pair<size_t, size_t>(8, 8)));
+}
+
+TEST(SearchConfirmation, no_round_begins_after_the_budget) {
+  const SearchSubject subject = transactional_subject();
+  Confirmation confirmation(subject, standard_trials(subject.profile, {}).front(), {.length = 5_s}, std::nullopt);
+  while (const auto attempt = confirmation.next_attempt())
+    confirmation.finish(*attempt, {.outcome = scenarios::Outcome::kHeld}, false);
+  EXPECT_EQ(confirmation.passed_runs().second, 3U);
 }
 
 TEST(SearchVerdict, only_a_whole_standard_set_without_doubts_passes) {

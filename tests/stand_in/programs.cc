@@ -2,6 +2,7 @@
 #include "tests/stand_in/programs.h"
 
 #include <algorithm>
+#include <cstdio>
 #include <fstream>
 #include <utility>
 
@@ -200,6 +201,7 @@ class Copier final : public Program {
 
   void begin() override {
     member_.clear();
+    ++starts_;
     connect();
   }
 
@@ -290,10 +292,20 @@ class Copier final : public Program {
         {.topic = value("--to", "copies"), .partition = 0, .records = std::ssize(first.records)}};
     for (StoredRecord& record : first.records) record.partition = 0;
     Packet second = as_member("OffsetCommit", positions_);
+    if (loses(fetched)) return ask(second, rest);
     if (has("--commit-first")) std::swap(first, second);
     ask(std::move(first), [this, second, rest](const Packet&) { ask(second, rest); });
   }
 
+  bool loses(const Packet& fetched) {
+    single_records_ = fetched.records.size() == 1 ? single_records_ + 1 : 0;
+    const auto once = [&](const char* option) { return has(option) && std::remove(value(option, "").c_str()) == 0; };
+    return (starts_ > 1 && (once("--lose-after-restart") || (has("--lose-when-slow") && single_records_ > 1))) ||
+           (kafka_.live_brokers.size() == 2 && once("--lose-without-broker"));
+  }
+
+  int starts_ = 0;
+  int single_records_ = 0;  // batches in a row
   std::string member_;
   int32_t generation_ = -1;
   std::vector<PartitionEntry> positions_;

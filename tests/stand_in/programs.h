@@ -10,6 +10,8 @@ namespace wavetank::real::stand_in {
 ///   --commit-first   commits a batch before it writes the copies
 ///   --give-up        idles for ever after a failed Produce
 ///   --crash          exits at its first record
+///   --lose-when-slow loses records that come one by one after a restart
+/// `--lose-after-restart FILE` and `--lose-without-broker FILE` lose one batch if they can remove the file.
 /// `--from TOPIC` and `--to TOPIC` make it a part of a pipeline, and with `--distinct` it skips what its output has.
 class Programs final : public Processes {
  public:

@@ -1,0 +1,82 @@
+// Each seed has a process of its own, which also replays it.
+#include "real/search/exact_seed.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "real/run/virtual_time.h"
+#include "real/search/confirmation.h"
+#include "scenarios/suite/pool.h"
+
+namespace wavetank::real {
+namespace {
+
+constexpr Duration kLongestSeedSearch = 120_s;
+/// A run and its replay each start a broker.
+constexpr Duration kShortestSeedSearch = 30_s;
+
+struct SeededRun {
+  scenarios::RunResult run;
+  std::optional<Record> record;
+};
+BOOST_DESCRIBE_STRUCT(SeededRun, (), (run, record))
+
+/// The date differs in virtual time, so a result that holds today's date would be wrong there without any fault.
+bool is_same_failure(const scenarios::RunResult& run, const scenarios::RunResult& original) {
+  const auto ruins_most = [](const scenarios::RunResult& each) {
+    return std::ranges::any_of(each.findings, [&](const Finding& finding) {
+      return finding.violations > each.counts.output_records * 9 / 10;
+    });
+  };
+  return run.outcome == original.outcome && fails_alike(run, original) && (!ruins_most(run) || ruins_most(original));
+}
+
+/// Returns what to tell the user.
+std::string try_seeds(FoundFailure& failure, const Experiment& experiment, const SearchSettings& settings, Time end) {
+  RealOptions options = settings.options;
+  options.deterministic = true;
+  options.platform = in_virtual_time;
+  if (!settings.options.deterministic) options.kafka.prepared.clear();
+  scenarios::ProcessPool pool({settings.jobs != 0 ? std::min(settings.jobs, settings.cores) : settings.cores, 3600_s});
+  uint64_t seed = 0;
+  while (scenarios::wall_clock() < end && (options.stop == nullptr || *options.stop == 0)) {
+    if (!pool.full())
+      pool.start(++seed, [&] {
+        RealOutcome made = run_real(experiment, seed, options);
+        if (is_same_failure(made.result, failure.run)) check_exactness(experiment, options, {}, made.result);
+        return encode(SeededRun{std::move(made.result), std::move(made.record)});
+      });
+    for (const scenarios::ChildEnding& ending : pool.wait(100_ms)) {
+      SeededRun made = decode<SeededRun>(ending.answer).value_or(SeededRun{{.trouble = ending.trouble}});
+      if (!made.record || !made.run.real || !failure.run.real)
+        return "The reproducer stays in wall time: " + made.run.trouble.substr(0, made.run.trouble.find('\n'));
+      if (!made.run.real->exact) continue;
+      made.run.real->repeats = failure.run.real->repeats + 1;
+      made.run.real->failed_repeats = failure.run.real->failed_repeats + 1;
+      made.run.shrunk = failure.run.shrunk;
+      if (made.run.shrunk) made.run.shrunk->seed = ending.token;
+      failure.run = std::move(made.run);
+      failure.record = std::move(made.record);
+      return fmt::format("Seed {} repeats the failure exactly.", ending.token);
+    }
+  }
+  return "No exact seed was found in that time. The reproducer tries more with --deterministic --seeds 10.";
+}
+
+}  // namespace
+
+void give_exact_seed(FoundFailure& failure, const SearchSettings& settings) {
+  const RealOptions& options = settings.options;
+  if (options.stop != nullptr && *options.stop != 0) return;
+  const std::unique_ptr<Experiment> experiment = settings.experiment_of(failure.scenario);
+  if (failure.run.real && failure.run.real->deterministic)
+    return check_exactness(*experiment, options, {}, failure.run);
+  const Duration time = std::min(kLongestSeedSearch, settings.deadline - scenarios::wall_clock());
+  if (time < kShortestSeedSearch || !options.isolated || options.kafka.java.empty() || !check_virtual_time()) return;
+  settings.tell(
+      fmt::format("Looking for a seed that repeats the failure in virtual time, for up to {} s.", time / 1_s));
+  settings.tell(try_seeds(failure, *experiment, settings, scenarios::wall_clock() + time));
+}
+
+}  // namespace wavetank::real

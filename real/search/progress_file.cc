@@ -1,0 +1,112 @@
+// After the title, each line has a fingerprint, a state and the description of a fault.
+#include "real/search/progress_file.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <cstdlib>
+#include <filesystem>
+#include <sstream>
+
+#include "io/output_file.h"
+#include "real/application/spec.h"
+#include "real/kafka/installation.h"
+#include "scenarios/text/reader.h"
+#include "scenarios/unconfirmed.h"
+#include "wavetank/hash.h"
+
+namespace wavetank::real {
+namespace {
+
+constexpr std::string_view kProgressTitle = "# The progress of `wavetank test --resume`, format 1.";
+constexpr std::pair<std::string_view, scenarios::SearchedFault::State> kProgressStates[] = {
+    {"passed", scenarios::SearchedFault::State::kPassed},
+    {"no-effect", scenarios::SearchedFault::State::kNoEffect},
+    {"failed", scenarios::SearchedFault::State::kFailed}};
+
+/// Of a file, or of the code below a folder. A script may import the others in its folder.
+uint64_t hash_of_code(std::filesystem::path path) {
+  const auto is_code = [](const std::filesystem::path& file) {
+    constexpr std::string_view kEndings[] = {".class", ".jar", ".py", ".js", ".mjs", ".ts", ".rb", ".sh", ".dll"};
+    return std::ranges::count(kEndings, file.extension().string()) != 0;
+  };
+  std::error_code error;
+  uint64_t sum = std::filesystem::is_regular_file(path, error) ? hash_name(contents_of(path)) : 0;
+  if (path.filename() == "*" || (sum != 0 && is_code(path))) path = path.parent_path();
+  if (path.relative_path().empty()) return sum;
+  for (std::filesystem::recursive_directory_iterator
+           each(path, std::filesystem::directory_options::skip_permission_denied, error),
+       end;
+       each != end; each.increment(error))
+    if (is_code(*each) && each->is_regular_file(error)) sum += hash_name(contents_of(*each));
+  return sum;
+}
+
+}  // namespace
+
+std::string fingerprint_of(const Experiment& experiment) {
+  scenarios::Scenario scenario = experiment.scenario();
+  uint64_t hash = 0;
+  if (ApplicationSpec* const spec = application_of(scenario)) {
+    spec->clients.clear();
+    spec->settle = {};
+    for (InputSpec& input : spec->inputs) {
+      input.records = 0;  // a search chooses it by the measured capacity
+      hash = mix64(hash + hash_of_code(input.file));
+    }
+  }
+  const char* const path = std::getenv("PATH");
+  for (const RoleSetup& role : experiment.setup().roles) {
+    if (role.command.arguments.empty()) continue;
+    hash = mix64(hash + hash_of_code(find_program(role.command.arguments.front(), path != nullptr ? path : "")));
+    std::string text = fmt::to_string(fmt::join(role.command.arguments, " "));
+    std::ranges::replace_if(
+        text, [](char c) { return c == ':' || c == '=' || c == '@'; }, ' ');
+    std::istringstream words(text);
+    for (std::string word; words >> word;)
+      hash = mix64(hash + hash_of_code(std::filesystem::path(role.command.directory) / word));
+  }
+  const std::string text = scenarios::write_scenario(scenario, std::filesystem::absolute(scenario.path).parent_path());
+  return fmt::format("{:016x}", mix64(hash + hash_name(text)));
+}
+
+Result<ProgressFile> ProgressFile::read(const std::string& path) {
+  ProgressFile file;
+  file.path_ = path;
+  std::error_code ignored;
+  if (!std::filesystem::exists(path, ignored)) return file;
+  std::istringstream text(std::filesystem::is_regular_file(path, ignored) ? contents_of(path) : "");
+  std::string line;
+  if (!std::getline(text, line) || line != kProgressTitle)
+    return make_error(ErrorCode::kInvalid,
+                      fmt::format("--resume: {} is not the progress of a search; name a new file", path));
+  // A line that was cut off could name another fault.
+  while (std::getline(text, line) && !text.eof()) file.lines_.push_back(line);
+  return file;
+}
+
+std::vector<scenarios::SearchedFault> ProgressFile::faults_of(const std::string& fingerprint) const {
+  std::vector<scenarios::SearchedFault> faults;
+  for (const auto& [word, state] : kProgressStates) {
+    const std::string prefix = fmt::format("{} {} ", fingerprint, word);
+    for (const std::string& line : lines_)
+      if (line.starts_with(prefix)) faults.push_back({.description = line.substr(prefix.size()), .state = state});
+  }
+  return faults;
+}
+
+Result<void> ProgressFile::add(const std::string& fingerprint, const scenarios::RealSearch& search) {
+  for (const scenarios::SearchedFault& fault : search.faults)
+    for (const auto& [word, state] : kProgressStates) {
+      const bool failure = state == scenarios::SearchedFault::State::kFailed;
+      std::string line = fmt::format("{} {} {}", fingerprint, word, fault.description);
+      if ((failure ? fault.state == state || scenarios::is_unconfirmed(fault)
+                   : fault.state == state && fault.standard) &&
+          std::ranges::count(lines_, line) == 0)
+        lines_.push_back(std::move(line));
+    }
+  return io::write_file(path_, fmt::format("{}\n{}\n", kProgressTitle, fmt::join(lines_, "\n")));
+}
+
+}  // namespace wavetank::real

@@ -1,0 +1,28 @@
+// The file of `--resume`: the faults that earlier searches of the same application have tried.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "real/run/experiment.h"
+
+namespace wavetank::real {
+
+/// Changes with the scenario, its samples, and the programs, files and class folders that its commands name.
+std::string fingerprint_of(const Experiment& experiment);
+
+class ProgressFile {
+ public:
+  /// A missing file is empty. Fails for any other kind of file, so that it is not overwritten.
+  static Result<ProgressFile> read(const std::string& path);
+
+  std::vector<scenarios::SearchedFault> faults_of(const std::string& fingerprint) const;
+  /// Adds what `search` has settled or seen fail.
+  Result<void> add(const std::string& fingerprint, const scenarios::RealSearch& search);
+
+ private:
+  std::string path_;
+  std::vector<std::string> lines_;
+};
+
+}  // namespace wavetank::real

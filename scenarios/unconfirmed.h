@@ -1,0 +1,17 @@
+// A fault of a search under which the application failed once, and not again.
+#pragma once
+
+#include <string_view>
+
+#include "scenarios/real_run.h"
+
+namespace wavetank::scenarios {
+
+/// The reason of such a fault begins with these words, also in stored results.
+inline constexpr std::string_view kFailedOnce = "it failed once";
+
+inline bool is_unconfirmed(const SearchedFault& fault) {
+  return fault.state == SearchedFault::State::kDoubtful && fault.reason.starts_with(kFailedOnce);
+}
+
+}  // namespace wavetank::scenarios
