@@ -52,7 +52,9 @@ class Campaign {
     TrialOutcome outcome;
     int64_t previous = -1;
     for (std::optional<size_t> index = first; index; index = claim_next(trials_[first].shape)) {
-      outcome = {.trial = static_cast<uint32_t>(*index), .previous = previous, .position = input_.progress()};
+      outcome = {.trial = static_cast<uint32_t>(*index),
+                 .previous = previous,
+                 .position = static_cast<int32_t>(input_.progress() * 1e6)};
       report(outcome);
       attempt(trials_[*index], outcome);
       report(outcome);
@@ -132,7 +134,7 @@ class Campaign {
     deployment_.topics().keep_records();
     deployment_.begin_input();
     if (first.fresh) return;
-    const Duration ahead{static_cast<int64_t>(static_cast<double>(input_.duration().ns) * position -
+    const Duration ahead{static_cast<int64_t>(static_cast<double>(input_.duration().ns) * position / 1e6 -
                                               static_cast<double>(kWarmUp.ns) * made_.speed)};
     site_.pause(ahead);
     input_.set_speed(made_.speed);
