@@ -9,6 +9,7 @@ import sys
 import tempfile
 import unittest
 from pathlib import Path
+from xml.etree import ElementTree
 
 PROGRAM = os.path.abspath(sys.argv[1])
 SCENARIO = """version: 1
@@ -82,6 +83,36 @@ class WholeSearchTest(unittest.TestCase):
             content = gzip.decompress(path.read_bytes()) if path.suffix == ".gz" else path.read_bytes()
             self.assertFalse(b"hunter" in content, path)
         self.wavetank(1, "test", run["reproducer"])
+
+    def rare(self, code, defect, *words):
+        return self.wavetank(code, "test", "copier.yaml", "--longest-error", "6s", "-j", "2", *words,
+                             "--set", f"workers={{command: [copier, {defect}, '{self.folder}/once']}}",
+                             "--set", "inputs.orders.records=150", "--set", "inputs.orders.rate=2/s")
+
+    def test_damage_without_a_shortcut_fails_although_it_never_repeats(self):
+        (self.folder / "once").touch()
+        run = self.rare(1, "--lose-without-broker")["runs"][-1]
+        self.assertEqual(run["real"]["failed_repeats"], 0)
+        self.assertEqual(self.wavetank(0, "report", run["real"]["record"])["verdict"], "failed")
+
+    def test_a_confirmation_keeps_the_rate_of_its_candidate(self):
+        self.rare(1, "--lose-when-slow")
+
+    def test_unconfirmed_damage_opens_the_answer_and_outlasts_a_resumed_search(self):
+        (self.folder / "once").touch()
+        words = "--lose-after-restart", "--shard", "1/8", "--resume", "progress", "--junit", "junit.xml"
+        (first,) = self.rare(6, *words)["real_searches"]
+        self.assertRegex(self.text, r"^\s*1 failure stayed unconfirmed")
+        cases = {case.get("name"): [child.tag for child in case]
+                 for case in ElementTree.parse(self.folder / "junit.xml").iter("testcase")}
+        for fault in first["faults"]:
+            self.assertEqual(cases[fault["description"]], {"passed": [], "doubtful": ["error"]}[fault["state"]])
+        self.assertEqual(self.rare(6, *words)["real_searches"][0]["runs"], 1)
+        self.assertIn("failed once in an earlier search", " ".join(self.text.split()))
+        (self.folder / "once").write_text("another version of the program")
+        self.rare(6, *words, "--budget", "0s")
+        self.assertIn("begins anew", self.text)
+        self.rare(2, "--lose-after-restart", "--resume", "copier.yaml")
 
     def test_an_application_that_gives_up_is_found_stuck(self):
         self.assertEqual(self.search(1, "--give-up")["runs"][-1]["outcome"], "not_converged")
