@@ -9,6 +9,7 @@
 #include "cli/build.h"
 #include "cli/run_one.h"
 #include "env/escape.h"
+#include "io/inputs.h"
 #include "real/kafka/servers.h"
 #include "real/record/file.h"
 #include "real/search/exact_seed.h"
@@ -51,6 +52,7 @@ Result<real::SearchResult> resume_search(const Request& request, real::SearchSub
   if (request.real.resume.empty()) return real::search_for_failure(std::move(subject), settings);
   Result<real::ProgressFile> progress = real::ProgressFile::read(request.real.resume);
   if (!progress) return tl::unexpected(progress.error());
+  io::release_input(request.real.resume);
   const std::string fingerprint = fmt::format("{}/{}/{}", real::fingerprint_of(*runs.experiment(subject.scenario)),
                                               build_identity(), request.real.deterministic ? "virtual" : "wall");
   settings.earlier = progress->faults_of(fingerprint);

@@ -154,8 +154,7 @@ void Candidates::keep_witness(const Entry& entry, FoundFailure witness) {
   }
   if (own == 0)
     witness.run.caveats.emplace_back(
-        "This failure came in a run of the search that took no shortcut, and its record proves it. The reproducer has "
-        "only the last fault and a steady input, and has not failed so far. Check a fix with the whole search.");
+        "This run of the search took no shortcut. Its reproducer has only the last fault, and a steady input.");
   context_.result.failures.push_back(std::move(witness));
 }
 

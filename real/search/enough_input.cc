@@ -51,7 +51,7 @@ std::optional<scenarios::Scenario> with_enough_input(scenarios::Scenario scenari
   // An id may have too few values for all that is wanted. It outgrows its width only if that allows hardly any input.
   growth = std::min(growth, wanted / records);
   std::optional<scenarios::Scenario> with_wider_ids;
-  while (growth >= kLeastInputGrowth && (!with_wider_ids || records * growth >= kRecordsOfSingleFault)) {
+  while (growth >= kLeastInputGrowth && (!with_wider_ids || records * growth >= 2 * kRecordsOfSingleFault)) {
     for (size_t i = 0; i < samples.size(); ++i)
       if (!spec->inputs[i].unique.empty())
         spec->inputs[i].records = static_cast<uint64_t>(std::llround(static_cast<double>(samples[i].size()) * growth));

@@ -99,8 +99,8 @@ class WholeSearchTest(unittest.TestCase):
         self.rare(1, "--lose-when-slow")
 
     def test_unconfirmed_damage_opens_the_answer_and_outlasts_a_resumed_search(self):
-        (self.folder / "once").touch()
-        words = "--lose-after-restart", "--shard", "1/8", "--resume", "progress", "--junit", "junit.xml"
+        (self.folder / "once").mkdir()  # a file would be a part of the fingerprint
+        words = "--lose-after-restart", "--shard", "1/24", "--resume", "progress", "--junit", "junit.xml"
         (first,) = self.rare(6, *words)["real_searches"]
         self.assertRegex(self.text, r"^\s*1 failure stayed unconfirmed")
         cases = {case.get("name"): [child.tag for child in case]
