@@ -69,7 +69,7 @@ class Stores(unittest.TestCase):
         text = self.wavetank(6, "avro-windows", KILL, f"inputs.sales.file={self.folder}/dump",
                              f"services.registry.command=[python3, {self.folder}/registry.py]",
                              "outputs={code: {command: ['false']}, pipe: {command: [sh, -c, 'cat absent | sort']}}")
-        self.assertIn("revenue: 200 results", text)
+        self.assertIn("revenue: 400 results", text)
         self.assertNotIn("revenue cannot be judged", text)
         self.assertIn("could not be read: `false` exited with code 1", text)
         self.assertIn("could not be read: `sh` printed no rows, but a message", text)

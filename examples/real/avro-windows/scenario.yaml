@@ -5,4 +5,4 @@ workers: {command: [python3, revenue.py]}
 services:
   registry: {schema_registry: true, port: 8081}
 inputs:
-  sales: {file: sales.jsonl, schema: sale.avsc, records: 200, unique: id, key: shop, event_time: time}
+  sales: {file: sales.jsonl, schema: sale.avsc, records: 400, unique: id, key: shop, event_time: time}
