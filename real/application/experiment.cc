@@ -17,6 +17,7 @@
 #include "real/application/verdict.h"
 #include "real/judge/client_facts.h"
 #include "real/progress/obstacles.h"
+#include "real/proxy/protocol.h"
 #include "real/run/problems.h"
 #include "scenarios/text/reader.h"
 #include "scenarios/text/real_section.h"
@@ -33,6 +34,28 @@ bool names_internal_topic(const std::string& topic) {
   constexpr std::string_view kEndings[] = {"-repartition", ".internal", "heartbeats", "heartbeat"};
   return topic.starts_with('_') || names_changelog(topic) || topic.starts_with("repartition__") ||
          std::ranges::any_of(kEndings, [&](std::string_view ending) { return topic.ends_with(ending); });
+}
+
+/// A program that neither fetches nor is called polls a store. Only a round that found nothing to send, after the
+/// others had caught up, shows that it has finished.
+bool awaits_polling_round(const Record& record) {
+  const Flow flow = flow_of(record);
+  const std::vector<RecordedNode>& nodes = record.header.nodes;
+  Flow::Names pollers;
+  for (const auto& [name, links] : flow.programs)
+    if (links.reads.empty() && flow.with(&Flow::Links::calls, name).empty()) pollers.insert(name);
+  for (const InputEntry& each : record.input)
+    if (each.request && each.request->server < nodes.size()) pollers.erase(nodes[each.request->server].role);
+  return std::ranges::any_of(pollers, [&](const std::string& name) {
+    Time busy = record.ending.caught_up;
+    Time polled;
+    for (const Exchange& each : record.exchanges) {
+      if (nodes[each.client].role != name) continue;
+      if (each.api == "Produce") busy = std::max(busy, each.at + 1_s);
+      if (each.api == kServiceApi) polled = each.at;
+    }
+    return polled <= busy;
+  });
 }
 
 KafkaSetup application_kafka(const scenarios::Scenario& scenario, const ApplicationSpec& spec, const Setup& setup) {
@@ -193,7 +216,10 @@ class ApplicationExperiment final : public Experiment {
       return !entry.second.ever_assigned.empty() && !entry.second.members.empty();
     };
     const bool awaits_commit = record.ending.survey.offsets.empty() && std::ranges::any_of(activity.groups(), assigns);
-    return OutputJudgement{.missing = awaits_commit || std::ranges::none_of(record.streams, has_results) ? 1U : 0U};
+    return OutputJudgement{.missing = awaits_commit || awaits_polling_round(record) ||
+                                              std::ranges::none_of(record.streams, has_results)
+                                          ? 1U
+                                          : 0U};
   }
 
   std::optional<scenarios::FailureCause> explain_hop(const Record& record, const Damage& damage,

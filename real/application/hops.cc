@@ -61,6 +61,7 @@ class HopSearch {
 
   /// Finds the first damaged place, the programs before it, and the intact topics that they read.
   void walk_back(const Flow::Names& writers) {
+    if (damaged_.empty()) last_writers_ = writers;
     damaged_.insert(target_);
     suspects_.clear();
     sources_.clear();
@@ -178,6 +179,7 @@ class HopSearch {
     if (kind == DamagedResult::Kind::kLost) {
       cause.story += fmt::format(" The record never reached {}, so {} lacks it too.", target_, result_.output);
     } else {
+      cause.title += fmt::format(", and {} did not remove the copy", fmt::join(last_writers_, " or "));
       cause.story +=
           fmt::format(" No later program removed the copy in {} before it reached {}.", target_, result_.output);
       cause.cure += fmt::format("{}A copy in {} is harmless if a later program drops it by its id.",
@@ -191,6 +193,7 @@ class HopSearch {
   std::map<std::string, TracedHop> hops_;
   std::string target_;   // the first place that is known to be damaged
   Flow::Names damaged_;  // that place and those after it
+  Flow::Names last_writers_;
   Flow::Names suspects_;
   Flow::Names sources_;
 };
@@ -200,11 +203,11 @@ class HopSearch {
 Flow::Names possible_writers(const ApplicationSpec& spec, const Flow& flow, const std::string& output) {
   const OutputSpec own = spec.output(output);
   Flow::Names writers = flow.with(spec.is_topic(own) ? &Flow::Links::writes : &Flow::Links::calls, output);
-  const std::string address = fmt::format("{} {}", own.database, fmt::join(own.command, " "));
+  const std::string address = fmt::format("{} {} ", own.database, fmt::join(own.command, " "));
   for (const ServiceSpec& service : spec.services)
-    if (address.find(service.name) != std::string::npos ||
-        address.find(fmt::format(":{}", service.port)) != std::string::npos)
-      writers.merge(flow.with(&Flow::Links::calls, service.name));
+    for (const std::string& word : {" " + service.name + " ", "@" + service.name + "/",
+                                    fmt::format(":{}/", service.port), fmt::format(" {} ", service.port)})
+      if (address.find(word) != std::string::npos) writers.merge(flow.with(&Flow::Links::calls, service.name));
   if (!writers.empty()) return writers;
   // If there is one store, it is the only place where a consumer that writes no topic can leave its results.
   const bool one_store =

@@ -96,6 +96,21 @@ TEST(Pipeline, a_program_that_only_polls_is_back_with_its_first_request) {
   EXPECT_FALSE(absent_worker(activity, {}, until(now)));
 }
 
+TEST(Pipeline, a_reference_is_incomplete_until_the_relay_has_polled_in_vain) {
+  const scenarios::Scenario scenario(application_kind());
+  const ApplicationRun run;
+  Record record = outbox_record();
+  record.streams = {{.name = "paid", .records = {StoredRecord()}}};
+  record.ending.caught_up = Time{} + 2_s;
+  const auto missing = [&] {
+    scenarios::RunResult ignored;
+    return application_experiment(scenario, run)->judge_output(record, true, ignored).value().missing;
+  };
+  EXPECT_EQ(missing(), 1U);
+  record.exchanges.push_back({.at = Time{} + 3_s, .client = 2, .server = 1, .api = "service"});
+  EXPECT_EQ(missing(), 0U);
+}
+
 TEST(Pipeline, a_consumer_that_asked_for_its_topic_too_early_is_named_with_its_log) {
   Record record = outbox_record();
   record.logs = {{"billing-1", {{0_s, "subscribed"}}}};

@@ -148,7 +148,7 @@ class WholeSearchTest(unittest.TestCase):
         self.pipeline(0, fault)
         self.pipeline(0, fault, strict, "programs.billing.command=[copier, --from, checked, --distinct]")
         cause = self.pipeline(1, fault, strict)["runs"][-1]["real"]["cause"]
-        self.assertIn("In checker, between orders and checked: ", cause["title"])
+        self.assertRegex(cause["title"], "In checker, between orders and checked: .*billing did not remove the copy")
 
     def test_the_set_up_command_runs_once_and_must_succeed(self):
         run = self.pipeline(0, "faults=[{at: 3s, kill: all, restart_after: 1s}]")["runs"][-1]
