@@ -76,6 +76,7 @@ class Campaign {
       TrialOutcome outcome;
       attempt(trials[std::min(i, trials.size() - 1)], outcome);
       if (can_go_on(outcome)) continue;
+      if (has_lasting_duplicates()) return record_so_far();
       finish();
       return deployment_.snapshot();
     }
@@ -90,16 +91,39 @@ class Campaign {
     return (outcome.state == State::kPassed || outcome.state == State::kNoEffect) && restore_nodes();
   }
 
+  Record record_so_far() {
+    Record copy = deployment_.snapshot();
+    experiment_.fit_to_input(copy);
+    return copy;
+  }
+
+  /// What is wrong in the output even if the application has not caught up.
+  std::optional<Finding> damage_so_far() {
+    scenarios::RunResult run;
+    std::ignore = experiment_.judge_output(record_so_far(), false, run);
+    const auto found = std::ranges::find(run.findings, Verdict::kViolated, &Finding::verdict);
+    return found == run.findings.end() ? std::nullopt : std::optional(*found);
+  }
+
+  /// Rows and files can still be corrected, but a record or a call cannot be taken back.
+  bool has_lasting_duplicates() {
+    const auto can_change = [](const Stream& each) {
+      return each.kind == Stream::Kind::kRows || each.kind == Stream::Kind::kFiles;
+    };
+    return std::ranges::none_of(record().streams, can_change) && damage_so_far().value_or(Finding()).doubled > 0;
+  }
+
   /// Damage is reported at once as a candidate, and again if the end of the run proves it.
   void report(TrialOutcome outcome) {
     if (outcome.state != State::kFailed) return context_.board.report(token_, outcome);
-    Record failed = deployment_.snapshot();
-    experiment_.fit_to_input(failed);
-    std::ignore = context_.spool.add(outcome.trial, failed);
+    const bool kept = context_.spool.add(outcome.trial, record_so_far()).has_value();
+    outcome.proven = kept && !shortcuts_.any_taken() && has_lasting_duplicates();
     context_.board.report(token_, outcome);
-    if (outcome.stuck || shortcuts_.any_taken()) return;
-    outcome.proven = !finish().violation.empty() && !final_obstacle(record(), site_.activity()) &&
-                     context_.spool.add(outcome.trial, deployment_.snapshot()).has_value();
+    if (outcome.proven || outcome.stuck || shortcuts_.any_taken()) return;
+    const DataVerdict found = finish();
+    outcome.proven =
+        (final_obstacle(record(), site_.activity()) ? damage_so_far().has_value() : !found.violation.empty()) &&
+        context_.spool.add(outcome.trial, deployment_.snapshot()).has_value();
     if (outcome.proven) context_.board.report(token_, outcome);
   }
 
@@ -281,9 +305,12 @@ class Campaign {
     const DataVerdict found = await_finish(deployment_, terms);
     judged_result_ = site_.silence.last_result();
     const std::optional<Obstacle> obstacle = final_obstacle(record(), site_.activity());
-    outcome.stuck = obstacle.has_value();
+    const std::optional<Finding> damage =
+        obstacle && record().ending.survey.input_complete ? damage_so_far() : std::nullopt;
+    outcome.stuck = obstacle && !damage;
     std::tie(outcome.state, outcome.reason) =
-        obstacle && obstacle->of_kafka ? std::pair(State::kDoubtful, "Kafka was unavailable: " + obstacle->text)
+        damage                           ? std::pair(State::kFailed, damage->invariant + ": " + damage->summary)
+        : obstacle && obstacle->of_kafka ? std::pair(State::kDoubtful, "Kafka was unavailable: " + obstacle->text)
         : obstacle                 ? std::pair(State::kFailed, "the application did not catch up: " + obstacle->text)
         : !found.violation.empty() ? std::pair(State::kFailed, found.violation)
         : !found.doubt.empty()     ? std::pair(State::kDoubtful, found.doubt)

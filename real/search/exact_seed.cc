@@ -52,8 +52,8 @@ std::string try_seeds(FoundFailure& failure, const Experiment& experiment, const
       if (!made.record || !made.run.real || !failure.run.real)
         return "The reproducer stays in wall time: " + made.run.trouble.substr(0, made.run.trouble.find('\n'));
       if (!made.run.real->exact) continue;
-      made.run.real->repeats = failure.run.real->repeats + 1;
-      made.run.real->failed_repeats = failure.run.real->failed_repeats + 1;
+      made.run.real->failed_repeats = failure.run.real->failed_repeats;
+      made.run.real->repeats = made.run.real->failed_repeats > 0 ? failure.run.real->repeats : 0;
       made.run.shrunk = failure.run.shrunk;
       if (made.run.shrunk) made.run.shrunk->seed = ending.token;
       failure.run = std::move(made.run);

@@ -25,12 +25,22 @@ constexpr std::pair<std::string_view, scenarios::SearchedFault::State> kProgress
     {"no-effect", scenarios::SearchedFault::State::kNoEffect},
     {"failed", scenarios::SearchedFault::State::kFailed}};
 
+/// Source, compiled code or configuration. JSON and XML count only by name, because reports are written in them.
+bool is_code(const std::filesystem::path& file) {
+  constexpr std::string_view kKinds =
+      " .c .cc .cfg .cjs .class .clj .conf .cpp .cs .dll .env .erl .ex .exs .go .gradle .groovy .h .ini .jar .java .js "
+      ".kt .kts .lock .mjs .mod .php .properties .py .rb .rs .scala .sh .so .sql .toml .ts .yaml .yml appsettings.json "
+      "config.json package-lock.json package.json pom.xml requirements.txt ";
+  const auto is_listed = [&](const std::string& kind) {
+    return kKinds.find(" " + kind + " ") != std::string_view::npos;
+  };
+  return (is_listed(file.extension()) || is_listed(file.filename())) &&
+         !file.filename().string().starts_with("wavetank-") &&
+         file.filename().string().find("-seed-") == std::string::npos;
+}
+
 /// Of a file, or of the code below a folder. A script may import the others in its folder.
 uint64_t hash_of_code(std::filesystem::path path) {
-  const auto is_code = [](const std::filesystem::path& file) {
-    constexpr std::string_view kEndings[] = {".class", ".jar", ".py", ".js", ".mjs", ".ts", ".rb", ".sh", ".dll"};
-    return std::ranges::count(kEndings, file.extension().string()) != 0;
-  };
   std::error_code error;
   uint64_t sum = std::filesystem::is_regular_file(path, error) ? hash_name(contents_of(path)) : 0;
   if (path.filename() == "*" || (sum != 0 && is_code(path))) path = path.parent_path();
@@ -60,7 +70,7 @@ std::string fingerprint_of(const Experiment& experiment) {
   for (const RoleSetup& role : experiment.setup().roles) {
     if (role.command.arguments.empty()) continue;
     hash = mix64(hash + hash_of_code(find_program(role.command.arguments.front(), path != nullptr ? path : "")));
-    std::string text = fmt::to_string(fmt::join(role.command.arguments, " "));
+    std::string text = fmt::format(". {}", fmt::join(role.command.arguments, " "));
     std::ranges::replace_if(
         text, [](char c) { return c == ':' || c == '=' || c == '@'; }, ' ');
     std::istringstream words(text);
@@ -106,6 +116,12 @@ Result<void> ProgressFile::add(const std::string& fingerprint, const scenarios::
           std::ranges::count(lines_, line) == 0)
         lines_.push_back(std::move(line));
     }
+  // After a pass, the next search begins anew, so that a file in a CI cache cannot stand in for all later tests.
+  if (std::ranges::all_of(search.faults, [](const scenarios::SearchedFault& fault) {
+        return fault.state == scenarios::SearchedFault::State::kPassed ||
+               fault.state == scenarios::SearchedFault::State::kNoEffect;
+      }))
+    std::erase_if(lines_, [&](const std::string& line) { return line.starts_with(fingerprint); });
   return io::write_file(path_, fmt::format("{}\n{}\n", kProgressTitle, fmt::join(lines_, "\n")));
 }
 
