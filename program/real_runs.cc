@@ -29,6 +29,7 @@
 #include "real/judge/judge.h"
 #include "real/record/file.h"
 #include "real/run/kept_brokers.h"
+#include "real/run/preparation.h"
 #include "real/run/virtual_time.h"
 #include "real/search/progress_file.h"
 #include "reports/baseline.h"
@@ -160,7 +161,12 @@ tl::expected<std::unique_ptr<RealRuns>, int> RealRuns::open(const Request& reque
   options.keep = request.real.keep;
   options.isolated = request.real.isolated;
   options.deterministic = request.real.deterministic;
-  if (options.deterministic) options.platform = real::in_virtual_time;
+  if (options.deterministic) {
+    options.platform = real::in_virtual_time;
+    real::RealOptions telling = options;
+    telling.progress = [](const std::string& line) { fmt::print(stderr, "{}\n", line); };
+    options.kafka.prepared = real::prepare_for_virtual_time(telling);
+  }
   if (!request.real.isolated)
     fmt::print(
         stderr,
@@ -236,7 +242,6 @@ uint32_t RealRuns::jobs_for(const RealBatch& batch) const {
 
 void RealRuns::begin_test() {
   test_began_ = scenarios::wall_clock();
-  // A cache that the first run writes would change the later ones.
   if (!options_.kafka.java.empty() && !options_.deterministic)
     options_.kafka.prepared = real::prepared_folder(options_.kafka);
   options_.relay_services = true;

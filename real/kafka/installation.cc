@@ -115,7 +115,7 @@ std::string prepared_folder(const KafkaInstallation& kafka) {
                   std::filesystem::last_write_time(java, error).time_since_epoch().count(),
                   std::filesystem::last_write_time(kafka.libraries, error).time_since_epoch().count());
   const std::filesystem::path folder =
-      std::filesystem::absolute(cache_folder()) / fmt::format("prepared-{:016x}", hash_name(identity));
+      std::filesystem::absolute(cache_folder()) / fmt::format("prepared-2-{:016x}", hash_name(identity));
   std::filesystem::create_directories(folder, error);
   return ::access(folder.c_str(), W_OK) == 0 ? folder.string() : "";
 }

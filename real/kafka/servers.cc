@@ -5,8 +5,10 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <array>
 #include <cstdlib>
 #include <filesystem>
+#include <set>
 
 #include "env/escape.h"
 #include "io/output_file.h"
@@ -27,7 +29,7 @@ java=$1 options="$2 -Dlog4j2.level=INFO $KAFKA_OPTS" classes=$3 path=$4 properti
 if [ -e "$WAVETANK_DATA/meta.properties" ]; then
   :
 elif [ -d "$template" ]; then
-  cp -R "$template/." "$WAVETANK_DATA" || exit
+  cp "$template"/* "$WAVETANK_DATA" || exit
   sed -i "/^directory.id=/d; s/^node.id=.*/node.id=$node/" "$WAVETANK_DATA/meta.properties" || exit
 else
   "$java" $options -cp "$path" kafka.tools.StorageTool format -t d2F2ZXRhbmstY2x1c3Rlcg -c "$properties" || exit
@@ -44,6 +46,20 @@ std::string class_option(const KafkaInstallation& kafka, const NodePlace& node, 
   if (folder.empty() || node.role != "broker") return "-Xshare:auto";
   return fmt::format("-XX:DumpLoadedClassList={}/{:x}.list", kafka.prepared,
                      hash_name(sandbox.folder.string() + node.name));
+}
+
+bool changes_formatting(const std::string& properties) {
+  return std::ranges::any_of(std::array{"unstable.", "metadata.log.dir", "inter.broker.protocol"},
+                             [&](const char* key) { return properties.find(key) != std::string::npos; });
+}
+
+/// Java would expand a wildcard in the order of the folder, which differs between installations.
+std::string class_path(const KafkaInstallation& kafka) {
+  std::set<std::string> jars;
+  std::error_code ignored;
+  for (const auto& entry : std::filesystem::directory_iterator(kafka.libraries, ignored))
+    if (entry.path().extension() == ".jar") jars.insert(entry.path());
+  return fmt::to_string(fmt::join(jars, ":"));
 }
 
 std::string node_properties(const NodePlace& node, const std::vector<NodeId>& controllers, const Network& network) {
@@ -128,12 +144,10 @@ Command KafkaServers::command(const NodePlace& node, const Sandbox& sandbox) con
   const std::string file = sandbox.folder / (node.name + ".properties");
   const std::string own = node_properties(node, roster.nodes_of(combined ? "broker" : "controller"), network);
   if (const Result<void> written = io::write_file(file, properties + own); !written) abandon(written.error().message);
-  const std::string formatted = installation.prepared.empty()
-                                    ? ""
-                                    : fmt::format("{}/{}-{:016x}", installation.prepared,
-                                                  combined ? "combined" : node.role, hash_name(properties));
+  const std::string formatted =
+      installation.prepared.empty() || changes_formatting(properties) ? "" : installation.prepared + "/formatted";
   return {{"/bin/sh", "-c", kServerScript, "kafka", installation.java, kJavaOptions,
-           class_option(installation, node, sandbox), installation.libraries + "/*", file, formatted,
+           class_option(installation, node, sandbox), class_path(installation), file, formatted,
            std::to_string(node.id)},
           {},
           sandbox.folder};
@@ -152,7 +166,7 @@ bool create_class_archive(const KafkaInstallation& kafka) {
       "{1} {2} -Xshare:dump -XX:SharedClassListFile=$$.classes -XX:SharedArchiveFile=$$.partial -cp {3} >/dev/null "
       "2>&1 "
       "&& mv -f $$.partial {4}; status=$?; cd {0} && rm -f -- *.list $$.classes $$.partial; exit $status",
-      escape::shell(kafka.prepared), escape::shell(kafka.java), kJavaOptions, escape::shell(kafka.libraries + "/*"),
+      escape::shell(kafka.prepared), escape::shell(kafka.java), kJavaOptions, escape::shell(class_path(kafka)),
       kClassArchive);
   return !kafka.prepared.empty() && std::system(command.c_str()) == 0;
 }

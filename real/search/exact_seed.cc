@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "real/run/preparation.h"
 #include "real/run/virtual_time.h"
 #include "real/search/confirmation.h"
 #include "scenarios/suite/pool.h"
@@ -37,7 +38,7 @@ std::string try_seeds(FoundFailure& failure, const Experiment& experiment, const
   RealOptions options = settings.options;
   options.deterministic = true;
   options.platform = in_virtual_time;
-  if (!settings.options.deterministic) options.kafka.prepared.clear();
+  if (!settings.options.deterministic) options.kafka.prepared = prepare_for_virtual_time(options);
   scenarios::ProcessPool pool({settings.jobs != 0 ? std::min(settings.jobs, settings.cores) : settings.cores, 3600_s});
   uint64_t seed = 0;
   while (scenarios::wall_clock() < end && (options.stop == nullptr || *options.stop == 0)) {

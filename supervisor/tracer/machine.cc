@@ -13,10 +13,11 @@
 
 namespace wavetank::supervisor {
 
+/// There are only two days, so whatever a program derives from the date shows in any two consecutive seeds.
 Duration epoch_of(uint64_t seed) {
   constexpr Duration kFirstEpoch = 1'800'000'000_s;
-  constexpr Duration kBetweenSeeds = 90'431'137_ms;
-  return kFirstEpoch + kBetweenSeeds * static_cast<int64_t>(seed % 300);
+  constexpr Duration kToSecondDay = 345'600_s + 4'031_s;
+  return kFirstEpoch + kToSecondDay * static_cast<int64_t>(seed % 2) + 137_ms * static_cast<int64_t>(seed % 300);
 }
 
 void replace_file(const std::string& path, std::string_view text) {
