@@ -3,6 +3,7 @@
 
 #include "engine/job/plan.h"
 #include "engine/operators/log_sink.h"
+#include "engine/operators/registry.h"
 #include "systems/barrier/system.h"
 #include "systems/pipeline/scale/job_shape.h"
 
@@ -52,13 +53,23 @@ Duration unnoticed_delay(const BarrierSystem& system) {
   return waits && system.pipeline.scale == "auto" ? std::min(system.engine.checkpoint.interval / 20, 2_s) : 0_s;
 }
 
+/// With few frames in flight, a task idles while its senders wait for credit from other tasks: 16 frames cost about an
+/// eighth of the capacity that 40 have. A barrier waits for them, so more than 16 must fit into a quarter of its
+/// interval.
+uint32_t fewest_frames_per_task(const engine::EngineConfig& config, const engine::JobSpec& job) {
+  int64_t cost_ps = std::max<int64_t>(config.costs.per_record.ps, 1);
+  for (const engine::VertexSpec& vertex : job.vertices) cost_ps = std::max(cost_ps, engine::own_cost(vertex).ps);
+  const int64_t wait_ps = CpuTime::of(std::min(config.checkpoint.interval / 4, 1_min)).ps;
+  return static_cast<uint32_t>(std::clamp<int64_t>(wait_ps / cost_ps / config.weight.record, 16, 40));
+}
+
 /// A frame holds at least one record, however heavy. Fewer credits keep the bytes in flight, which a barrier waits for.
-uint32_t credits_for(const engine::EngineConfig& config, uint32_t channels) {
-  constexpr uint32_t kFewestPerTask = 16;  // with fewer, a task would idle while it waits for credit
+uint32_t credits_for(const engine::EngineConfig& config, const engine::JobSpec& job) {
+  const uint32_t fewest = (fewest_frames_per_task(config, job) - 1) / engine::make_plan(job).slots + 1;
   const uint64_t frame = uint64_t{config.weight.record_bytes()} * sizeof(engine::Record);
   const uint64_t credits = config.channel.credits;
-  return static_cast<uint32_t>(std::min(
-      std::max<uint64_t>(credits * config.channel.buffer.bytes / frame, (kFewestPerTask - 1) / channels + 1), credits));
+  return static_cast<uint32_t>(
+      std::min(std::max<uint64_t>(credits * config.channel.buffer.bytes / frame, fewest), credits));
 }
 
 }  // namespace
@@ -89,7 +100,7 @@ void BarrierSystem::apply_scale(scenarios::Scenario& scenario, uint64_t seed) {
                        Duration{static_cast<int64_t>(Random::scale(Random(seed).child("warm-up").next(), interval))};
   }
   if (pipeline.derived->weight == 1) return;
-  engine.channel.credits = credits_for(engine, engine::make_plan(pipeline.job).slots);
+  engine.channel.credits = credits_for(engine, pipeline.job);
   engine.channel.buffer_timeout = std::max(engine.channel.buffer_timeout, unnoticed_delay(*this));
   engine.watermark_interval = std::max(engine.watermark_interval, unnoticed_delay(*this));
 }

@@ -49,6 +49,15 @@ class WeightLimit {
   std::string reason_ = "the largest weight";
 };
 
+/// The length of input for which the weight is chosen. Another weight is another random run, so inputs of 5 to 20
+/// minutes share one, as do those of up to 80 minutes and so on. A run then costs between half and twice its budget.
+Duration budgeted_duration(Duration input) {
+  Duration middle = 10_min;
+  if (input < middle / 2) return input;
+  while (input / 2 > middle) middle = middle * 4;
+  return middle;
+}
+
 void limit_by_operators(const scenarios::Scenario& scenario, WeightLimit& limit) {
   const engine::JobSpec& job = job_of(scenario);
   const std::vector<uint32_t> tasks = tasks_by_vertex(job);
@@ -97,12 +106,14 @@ WeightChoice choose_weight(const scenarios::Scenario& scenario) {
     if (const double least = least_simulated_rate(source); least > 0 && !source.is_table)
       limit.at_most(source.rate / least,
                     fmt::format("the low rate per partition of '{}', whose watermark must advance", name));
-    const double live = source.rate * seconds_in(workload_of(scenario, name).duration);
+    const Duration input = workload_of(scenario, name).duration;
+    const double live = source.rate * seconds_in(input);
     const auto table_rows =
         static_cast<double>(engine::settings_from<engine::LogSourceSettings>(*source.vertex).table_rows);
     const double history = warm ? weighted_history(source, foldable) : table_rows;
     records += live + (warm ? weighted_history(source, std::vector<bool>(foldable.size())) : table_rows);
-    cost += live * rules.live_record_cost + history * rules.history_record_cost;
+    cost += source.rate * seconds_in(budgeted_duration(input)) * rules.live_record_cost +
+            history * rules.history_record_cost;
   }
   return limit.nearest(records <= kFewRecords ? 1 : cost / kRecordBudgetSeconds);
 }
