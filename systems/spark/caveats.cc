@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "engine/operators/keyed_types.h"
+#include "faults/simulated_recovery.h"
 #include "oracle/reference/reference.h"
 #include "oracle/reference/ways.h"
 #include "systems/pipeline/caveats.h"
@@ -50,6 +51,10 @@ constexpr DifferenceName kSparkStoreRepair{"spark-store-repair",
                                            "HDFS and object stores restore lost copies."};
 constexpr DifferenceName kSparkTwoDrivers{
     "spark-two-drivers", "Two drivers ran at once, and the stores rejected the older one. Spark has no such fencing."};
+constexpr DifferenceName kSparkUnsteadyBatches{
+    "spark-unsteady-batches",
+    "Outside any recovery, batches overran their trigger by varying times. The fault-free run then shows no usual "
+    "delay, so a recovery may be longer than measured."};
 constexpr DifferenceName kSparkYarnAttempts{
     "spark-yarn-attempts",
     "The driver restarted more than once on YARN. Accept this if your spark.yarn.maxAppAttempts allows it."};
@@ -195,6 +200,32 @@ void add_batch_time_caveat(const FinishedQuery& query, Details& details) {
       for_people(simulated), for_people(real)));
 }
 
+/// A batch that overruns its trigger makes the next one larger, so a run drifts away from its fault-free run by chance.
+void add_unsteady_batch_caveat(const FinishedQuery& query, Details& details) {
+  const std::vector<faults::LedgerEntry> disruptions = faults::disrupting_faults(query.ledger);
+  if (disruptions.empty()) return;
+  Duration shortest = pipeline::kUnbounded;
+  Duration longest;
+  for (const Interval& batch : query.history.batch_spans()) {
+    const Duration took = batch.ended - batch.began;
+    // The end of the input shortens the last batches.
+    if (batch.began < query.deployment.inputs.end()) shortest = std::min(shortest, took);
+    const auto overlaps = [&](const faults::Episode& one) {
+      return one.began < batch.ended && batch.began < one.ended;
+    };
+    if (batch.began >= disruptions.front().first_effect && std::ranges::none_of(query.recoveries, overlaps))
+      longest = std::max(longest, took);
+  }
+  const Duration trigger = query.application.config.trigger;
+  if (longest <= trigger || longest - shortest <= std::max(faults::kRecoveryHold, shortest / 10)) return;
+  pipeline::add_caveat(
+      kSparkUnsteadyBatches,
+      fmt::format("Batches took from {} to {} outside any recovery, with a trigger of {}. That can hide the end "
+                  "of a recovery. Add cores, raise spark.trigger, or limit the latency instead.",
+                  for_people(shortest), for_people(longest), format_option(trigger)),
+      query.deployment.scenario->expect.recovery_time != faults::RecoveryLimits{}, details);
+}
+
 void add_driver_caveats(const FinishedQuery& query, Details& details) {
   const Config& config = query.application.config;
   const QueryHistory& history = query.history;
@@ -260,14 +291,16 @@ void add_failure_caveats(const FinishedQuery& query, Details& details) {
 }  // namespace
 
 std::vector<DifferenceName> difference_names() {
-  return {kSparkAggregateRows,      kSparkBatchMemory, kSparkJoinWatermark, kSparkLateDuplicates, kSparkLostCheckpoint,
-          kSparkPartialAggregation, kSparkSharedQuery, kSparkSilentDriver,  kSparkSilentWorker,   kSparkStartup,
-          kSparkStoreRepair,        kSparkTwoDrivers,  kSparkYarnAttempts};
+  return {
+      kSparkAggregateRows,      kSparkBatchMemory, kSparkJoinWatermark,   kSparkLateDuplicates, kSparkLostCheckpoint,
+      kSparkPartialAggregation, kSparkSharedQuery, kSparkSilentDriver,    kSparkSilentWorker,   kSparkStartup,
+      kSparkStoreRepair,        kSparkTwoDrivers,  kSparkUnsteadyBatches, kSparkYarnAttempts};
 }
 
 void add_caveats(const FinishedQuery& query, Details& details) {
   if (query.application.refused) return;
   add_batch_time_caveat(query, details);
+  add_unsteady_batch_caveat(query, details);
   add_plan_caveats(query, details);
   add_failure_caveats(query, details);
   add_driver_caveats(query, details);

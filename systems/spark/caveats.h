@@ -17,6 +17,7 @@ struct FinishedQuery {
   const Application& application;
   const QueryHistory& history;
   std::span<const faults::LedgerEntry> ledger;
+  std::span<const faults::Episode> recoveries;
   std::span<const DroppedRows> dropped;
   bool judged = false;          ///< the logs were read back, and `deployment.arrivals` is complete
   bool silent_driver = false;   ///< a coordinator gave up on a driver that was alive

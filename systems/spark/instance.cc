@@ -217,15 +217,15 @@ class SparkEngine final : public pipeline::StreamEngine {
     return all;
   }
 
-  void report(const pipeline::ReadBack& /*run*/, std::span<const Finding> /*findings*/,
+  void report(const pipeline::ReadBack& run, std::span<const Finding> /*findings*/,
               scenarios::RunReport& out) override {
     out.counts.reread_records = history_.reread_rows();
     out.counts.restarts = history_.restarts();
     if (out.counts.late_records != 0)
       out.caveats.emplace_back(
           "Spark drops late rows, and has no side output for them. Its watermark follows the fastest partition.");
-    add_caveats({deployment(), application_, history_, out.ledger, dropped_, !out.counts.unread, silent_driver_,
-                 input_overflow_},
+    add_caveats({deployment(), application_, history_, out.ledger, run.episodes, dropped_, !out.counts.unread,
+                 silent_driver_, input_overflow_},
                 out.details);
   }
 

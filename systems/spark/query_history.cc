@@ -168,10 +168,16 @@ int64_t QueryHistory::count(const EventType& type) const {
 
 bool QueryHistory::abandoned_tasks() const { return restarts_ != 0 || count(kTaskAttemptFailed) != 0; }
 
+std::vector<Interval> QueryHistory::batch_spans() const {
+  std::vector<Interval> spans;
+  for (const Batch& each : std::span(batches_).subspan(unreported_))
+    if (each.runs != 0 && each.committed != Time::never()) spans.push_back({each.started, each.committed});
+  return spans;
+}
+
 std::vector<Duration> QueryHistory::batch_durations() const {
   std::vector<Duration> durations;
-  for (const Batch& each : std::span(batches_).subspan(unreported_))
-    if (each.runs != 0 && each.committed != Time::never()) durations.push_back(each.committed - each.started);
+  for (const Interval& span : batch_spans()) durations.push_back(span.ended - span.began);
   std::ranges::sort(durations);
   return durations;
 }

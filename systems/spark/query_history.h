@@ -8,6 +8,7 @@
 
 #include "engine/spark/application.h"
 #include "engine/spark/events.h"
+#include "wavetank/availability.h"
 #include "wavetank/details.h"
 #include "wavetank/vocabulary.h"
 
@@ -52,6 +53,8 @@ class QueryHistory {
   int64_t count(const EventType& type) const;
   /// The median duration of the committed batches; 0s if there is none.
   Duration median_batch() const;
+  /// From the start to the commit of each committed batch after the warm-up, in order.
+  std::vector<Interval> batch_spans() const;
 
   /// Each row stands for `weight` real ones.
   void describe(Details& details, uint32_t weight) const;
