@@ -7,6 +7,7 @@ is more than 20 % from what was measured, or if a job ends differently than
 endings.csv records.
 """
 import csv
+import json
 import pathlib
 import statistics
 import subprocess
@@ -16,30 +17,42 @@ import tempfile
 import endings
 
 HERE = pathlib.Path(__file__).parent
-PHASES = {"detect": "detect_s", "restart": "restart_s", "restore": "restore_s", "replay": "replay_s",
-          "catch up": "catch_up_s", "total": "total_s", "restarts": "attempts"}
+PHASES = ("detect", "restart", "restore", "replay", "catch up", "total", "restarts")
 MOST_ERROR = 0.2
 
 
+def phases_of(run, episode):
+    """In seconds. Without a restart, catching up begins when the fault ends."""
+    times = {phase: episode["phases"][phase.replace(" ", "_") + "_ns"] for phase in PHASES[:5]}
+    if episode["disturbance"]:
+        times["catch up"] = max(0, episode["ended_ns"] - (run["ledger"][0]["end_ns"] or episode["began_ns"]))
+    times["total"] = episode["total_ns"]
+    return {phase: ns / 1e9 for phase, ns in times.items()} | {"restarts": episode["attempts"]}
+
+
 def predicted(program, scenario, seeds, settings=()):
-    """The median of each phase over the recoveries of that many seeds, and the range of their totals."""
-    with tempfile.NamedTemporaryFile(suffix=".csv") as file:
-        subprocess.run([program, "run", scenario, "--seeds", seeds, "--failures", "", "--csv", file.name,
+    """The median of each phase over the recoveries of that many seeds, and the range of their totals.
+
+    The real recoveries end when the sources have caught up, so these do too. "output" is that of the results.
+    """
+    with tempfile.NamedTemporaryFile(suffix=".json") as file:
+        subprocess.run([program, "run", scenario, "--seeds", seeds, "--failures", "", "--json", file.name,
                         *(word for setting in settings for word in ("--set", setting))],
                        check=True, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
-        with open(file.name) as table:
-            recoveries = list(csv.DictReader(table))
-    medians = {phase: statistics.median(float(recovery[column]) for recovery in recoveries)
-               for phase, column in PHASES.items()}
-    totals = [float(recovery["total_s"]) for recovery in recoveries]
-    return medians | {"from": min(totals), "to": max(totals)}
+        runs = json.loads(pathlib.Path(file.name).read_text())["runs"]
+    recoveries = [phases_of(run, episode) for run in runs for episode in run["legacy_episodes"]]
+    medians = {phase: statistics.median(recovery[phase] for recovery in recoveries) for phase in PHASES}
+    totals = [recovery["total"] for recovery in recoveries]
+    output = statistics.median(episode["total_ns"] / 1e9 for run in runs for episode in run["episodes"])
+    return medians | {"from": min(totals), "to": max(totals), "output": output}
 
 
 def compare(name, simulated, measured, runs):
     """Prints both, and returns how far the predicted total is from the measured one."""
     error = simulated["total"] / float(measured["total"]) - 1
     print(f"{name}: the total is {error:+.0%} from what was measured in {runs} run{'s' * (int(runs) != 1)}; "
-          f"{simulated['from']:.3g} to {simulated['to']:.3g} s were predicted")
+          f"{simulated['from']:.3g} to {simulated['to']:.3g} s were predicted, "
+          f"and the output is on time after {simulated['output']:.3g} s")
     print("            " + "".join(f"{phase:>10}" for phase in PHASES))
     print("  predicted " + "".join(f"{simulated[phase]:10.3g}" for phase in PHASES))
     print("  measured  " + "".join(f"{float(measured[phase]):10.3g}" for phase in PHASES), flush=True)
