@@ -36,6 +36,15 @@ void begin_at_rollback(Duration uncommitted_for, std::span<const LedgerEntry> fa
   }
 }
 
+/// A commit that was still within its further cycle when the job failed is late because of that failure, and not
+/// because of an earlier fault.
+void move_to_failure(Duration commit_cycle, std::span<const Episode> outages, LateStretch& late) {
+  const auto outage = std::ranges::lower_bound(outages, late.began, {}, &Episode::ended);
+  if (outage == outages.end() || outage->began <= late.began || outage->began >= late.began + commit_cycle) return;
+  late.ended += outage->began - late.began;
+  late.since = late.began = outage->began;
+}
+
 /// Whether the last results were nearly as late as any in the later half of their run of late results, and that run
 /// is too long to be a single stall. `late` has one entry for each bucket, ascending by `ended`.
 bool stays_late(std::span<const LateStretch> late, Time last_due, std::span<const LedgerEntry> faults) {
@@ -99,6 +108,7 @@ std::vector<LateStretch> late_stretches(const TimedStep& step, std::span<const L
     if (bucket.first - step.commit_cycle <= late.began) continue;
     late.certain = !step.allowance.is_estimate() && late.length() > std::max(kRecoveryHold, usual.peak);
     if (step.uncommitted_for > 0_s) begin_at_rollback(step.uncommitted_for, faults, outages, late);
+    if (late.began > first_fault) move_to_failure(step.commit_cycle, outages, late);
     (late.ended <= first_fault ? before : after).push_back(std::move(late));
   }
   if (stays_late(after, last_due, faults)) after.back().lasting = true;

@@ -185,7 +185,8 @@ void censor_if_shortened(const ProgressCurve& progress, const RecoveryOptions& o
   std::optional<ShortenedEpisode> cut = shortened_episode(progress, options, episodes);
   if (!cut) return;
   Episode& episode = cut->episode;
-  if (cut->work == 0_s && !episode.disturbance && read_in_batches(progress, episode.began)) {
+  const Time sample_end = progress.at(episode.began) > progress.at(Time{}) ? episode.began : options.input_ended;
+  if (cut->work == 0_s && !episode.disturbance && read_in_batches(progress, sample_end)) {
     // A few large batches show no pace, but their total time does.
     const Time read = options.input_ended + cut->missing;
     const Time resumed = std::min(episode.ended - episode.phases.catch_up - episode.phases.replay, read);

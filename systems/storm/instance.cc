@@ -304,6 +304,12 @@ class StormEngine final : public pipeline::StreamEngine {
   }
 
   /// Also names the setting if the run ended while timeouts alone kept the topology from finishing.
+  pipeline::JobCourse course(const pipeline::ReadBack& run) const override {
+    pipeline::JobCourse job = StreamEngine::course(run);
+    job.reopens_windows = true;
+    return job;
+  }
+
   std::optional<Cause> explain(const Finding& violation) const override {
     if (std::optional<Cause> cause = failures_.explain(violation)) return cause;
     const auto recent = [&](std::optional<Time> at) {

@@ -5,7 +5,9 @@ from dataclasses import dataclass
 from typing import Any
 
 SYSTEMS = ("flink", "kafka-streams", "spark", "kafka-consumer", "storm", "barrier", "active-replicas", "celery")
-PERIOD = 12  # seconds; a multiple of every generated commit, window and heartbeat period
+PERIOD = 12  # seconds; a multiple of every generated commit, window, heartbeat and transaction sweep period
+SESSION = {"session_timeout": "7s"}  # no multiple of the heartbeat interval, so the two timers do not tie
+BROKERS = {"kafka": {"transaction_sweep_interval": "6s"}}
 
 Scenario = dict[str, Any]
 
@@ -28,14 +30,14 @@ def system_settings(system: str, cycle: int, transactional: bool) -> Scenario:
         return {"engine": {"checkpoint": {"interval": interval}, "heartbeat": heartbeat, "restart": restart}}
     if system == "kafka-streams":
         guarantee = "exactly_once_v2" if transactional else "at_least_once"
-        return {"streams": {"commit_interval": interval, "session_timeout": "6s", "processing_guarantee": guarantee}}
+        return {"streams": SESSION | {"commit_interval": interval, "processing_guarantee": guarantee}} | BROKERS
     if system == "spark":
         return {"spark": {"trigger": interval, "shuffle": {"partitions": 2}}}
     if system == "kafka-consumer":
         commit = {"commit": "transaction"} if transactional else {"auto_commit_interval": interval}
-        return {"consumer": {"session_timeout": "6s"} | commit}
+        return {"consumer": SESSION | commit} | BROKERS
     if system == "storm":
-        return {"storm": {"message_timeout": "12s"}}
+        return {"storm": {"message_timeout": "12s", "offset_commit_period": interval}}
     return {}
 
 

@@ -8,6 +8,7 @@ import os
 import statistics
 import sys
 import unittest
+from collections.abc import Callable
 from typing import Any
 
 sys.dont_write_bytecode = True
@@ -47,6 +48,11 @@ def same(one: float, other: float) -> bool:
     return abs(one - other) <= max(1, 0.1 * max(one, other))
 
 
+def same_outcomes(one: list[float], other: list[float]) -> bool:
+    """Where a race has two outcomes, the median of a sample is either. It must then occur in the other sample too."""
+    return all(any(same(statistics.median(a), each) for each in b) for a, b in ((one, other), (other, one)))
+
+
 class Laws:
     """Each law returns what breaks it, or nothing."""
 
@@ -59,6 +65,15 @@ class Laws:
         self.short = simulate(job, self.duration, self.fault)
         self.harmless = simulate(job, job.at + 20, (job.at, {"pause": "workers", "for": "20ms"}))
 
+    def differs(self, changed: Callable[[int], float]) -> object:
+        """Compares the recovery with the one that `changed` gives for a seed."""
+        own, other = [recovery(self.short)], [changed(1)]
+        for seeds in range(2, 8), range(8, 22):
+            if not same_outcomes(own, other):
+                own += [recovery(simulate(self.job, self.duration, self.fault, seed=seed)) for seed in seeds]
+                other += map(changed, seeds)
+        return None if same_outcomes(own, other) else (own, other)
+
     def more_input_changes_nothing(self) -> object:
         if unfinished(self.long) or unfinished(self.short) or not same(recovery(self.short), recovery(self.long)):
             return self.short["episodes"], self.long["episodes"]
@@ -66,24 +81,24 @@ class Laws:
         return gaps if gaps and not same(*(gap["length_ns"] / SECOND for gap in gaps)) else None
 
     def whole_periods_change_nothing(self) -> object:
-        def median(shift: int, seeds: int) -> float:
-            fault = (self.job.at + shift, self.job.fault)
-            runs = (simulate(self.job, self.duration + shift, fault, seed=seed + 1) for seed in range(seeds))
-            return statistics.median(map(recovery, runs))
-
-        if same(recovery(self.short), median(PERIOD, 1)):
-            return None
-        medians = median(0, 7), median(PERIOD, 7)
-        return None if same(*medians) else medians
+        fault = (self.job.at + PERIOD, self.job.fault)
+        return self.differs(lambda seed: recovery(simulate(self.job, self.duration + PERIOD, fault, seed=seed)))
 
     def a_later_fault_changes_nothing(self) -> object:
         at = self.duration - 3
         later = [(at, self.job.fault)]
         if self.job.scenario["system"] != "celery":
             later.append((at + 1, {"surge": 1.5, "for": "1s"}))
-        both = simulate(self.job, at + 10, self.fault, *later)
-        earlier = {"episodes": [each for each in both["episodes"] if each["began_ns"] < (at - 1) * SECOND]}
-        return None if same(recovery(earlier), recovery(self.short)) else (recovery(self.short), both["episodes"])
+
+        def first_recovery(seed: int) -> float:
+            both = simulate(self.job, at + 10, self.fault, *later, seed=seed)
+            return recovery({"episodes": [each for each in both["episodes"] if each["began_ns"] < (at - 1) * SECOND]})
+
+        # Another plan orders simultaneous events differently, and the job's timers fire at whole seconds.
+        if self.job.at % 1 == 0:
+            return self.differs(first_recovery)
+        pair = recovery(self.short), first_recovery(1)
+        return None if same(*pair) else pair
 
     def a_recovery_covers_the_lateness_from_the_first_effect(self) -> object:
         episodes = self.long["episodes"]
@@ -124,6 +139,44 @@ class GeneratedJobs(unittest.TestCase):
             for law in LAWS:
                 with self.subTest(law.__name__, job=number):
                     self.assertIsNone(law(laws), laws.job)
+
+    def test_the_wait_after_the_end_of_the_input_is_no_gap(self) -> None:
+        for job in map(generate, range(7)):
+            cut, whole = (simulate(job, end)["consumer"]["longest_gap"]["length_ns"] / SECOND for end in (24.3, 45))
+            self.assertLess(cut, whole + 0.2, job)
+
+    def test_the_first_batch_of_a_warm_run_can_be_late(self) -> None:
+        job = generate(146)
+        self.assertAlmostEqual(recovery(simulate(job, 20, (0, job.fault))), 2.7, delta=0.5)
+
+
+class Counterexamples(unittest.TestCase):
+    """Correct jobs that show why the laws have their conditions."""
+
+    def recoveries(self, job: Job, shift: float, seeds: int = 1) -> list[float]:
+        at = job.at + shift
+        return [recovery(simulate(job, at + 30, (at, job.fault), seed=seed + 1)) for seed in range(seeds)]
+
+    def test_the_transaction_sweep_of_the_brokers_is_a_period_too(self) -> None:
+        job = generate(137)
+        job.scenario["kafka"] = {"transaction_sweep_interval": "10s"}
+        first, moved, whole = (self.recoveries(job, shift)[0] for shift in (0, PERIOD, 60))
+        self.assertEqual((same(first, moved), same(first, whole)), (False, True), (first, moved, whole))
+
+    def test_a_session_that_expires_as_a_heartbeat_arrives_has_two_outcomes(self) -> None:
+        job = generate(347)
+        job.scenario["consumer"]["session_timeout"] = "6s"
+        self.assertEqual({round(each) for each in self.recoveries(job, 0, seeds=5)}, {5, 8})
+
+    def test_a_crash_just_before_a_heartbeat_is_detected_a_heartbeat_sooner(self) -> None:
+        before, after = (self.recoveries(generate(371), shift)[0] for shift in (-0.001, 0.001))
+        self.assertAlmostEqual(after - before, 3, delta=0.1)
+
+    def test_a_window_that_storm_emits_again_is_not_late(self) -> None:
+        job = generate(188)
+        job.scenario["storm"]["offset_commit_period"] = "30s"
+        result = simulate(job, 100, (job.at, job.fault), (65, job.fault))
+        self.assertEqual([each["began_ns"] / SECOND for each in result["episodes"]], [job.at, 65])
 
 
 if __name__ == "__main__":

@@ -9,7 +9,7 @@ import unittest
 from pathlib import Path
 
 sys.dont_write_bytecode = True
-from model_runs import FAILED, PASSED, ModelCase  # noqa: E402
+from model_runs import FAILED, INCONCLUSIVE, PASSED, ModelCase  # noqa: E402
 
 SECOND = 10**9
 
@@ -81,6 +81,37 @@ spark: {trigger: 15s, shuffle: {partitions: 6}}
 faults: [{id: f, at: 40s, phase: 50%, kill: worker-2, restart_after: 20s}]
 """
 
+OVERRUN = """
+system: spark
+scale: auto
+cluster: {workers: {count: 4, cores: 2}, brokers: 1, network: {bandwidth: 10Gbit/s}}
+job:
+  busy: 40%
+  state: 30GB
+  sources: {in: {partitions: 8}}
+  operators: {sums: {from: in, running_aggregate: {}}}
+  sinks: {out: {from: sums}}
+workload: {rate: 10/s, duration: 7min, keys: {count: 1000}}
+spark: {trigger: 30s, shuffle: {partitions: 16}}
+faults: [{at: 60s, phase: fixed, kill: worker-1, restart_after: 30s}]
+expect: {recovery_time: {max: 10min}}
+"""
+
+SMALL_CACHE = """
+system: kafka-streams
+cluster: {workers: {count: 1}, brokers: 1}
+job: {sources: {in: {partitions: 1}}, operators: {sums: {from: in, running_aggregate: {}}}, sinks: {out: {from: sums}}}
+workload: {rate: 50/s, keys: {count: 5000}, duration: 65100ms}
+streams: {commit_interval: 20s, cache_size: 1KiB}
+"""
+
+SCALED_RELAY = """
+scale: auto
+cluster: {workers: {count: 2}, brokers: 1}
+job: {busy: 30%, sources: {in: {partitions: 1}}, sinks: {out: {from: in}}}
+workload: {rate: 20k/s, duration: 5min}
+"""
+
 LINKED = """
 version: 1
 name: orders
@@ -137,6 +168,10 @@ class Recovery(ModelCase):
             self.assertFalse(episode["censored"])
             self.assertAlmostEqual(episode["total_ns"] / SECOND, 170, delta=17)
 
+    def test_twice_the_input_keeps_the_weight_of_a_record(self):
+        runs = (self.expect(PASSED, SCALED_RELAY, f"workload.duration={minutes}min") for minutes in (5, 10))
+        self.assertEqual([run.result["scale"]["record_weight"] for run in runs], [200, 200])
+
     def test_the_wait_before_a_warm_start_is_no_gap(self):
         gap = self.expect(PASSED, SLOW_UPLOADS, "faults=[]", "workload.duration=200s").result["consumer"]["longest_gap"]
         self.assertLess(gap["length_ns"], 70 * SECOND)
@@ -145,6 +180,21 @@ class Recovery(ModelCase):
         run = self.expect(PASSED, SLOWER_BATCHES)
         self.assertTrue(10 * SECOND < total(run.result["episodes"]) < 16 * SECOND, run.printed)
         self.assertRegex(run.printed, r"stays \S+ s slower")
+
+    def test_batches_that_overrun_their_trigger_without_faults_meet_no_limit(self):
+        self.assertEqual(self.expect(INCONCLUSIVE, OVERRUN, "job.state=10GB").differences(), ["spark-unsteady-batches"])
+        self.expect(PASSED, OVERRUN, "job.state=5GB")
+
+    def test_a_crash_in_the_first_batch_is_unfinished_if_the_batches_grow_until_the_input_ends(self):
+        self.assertTrue(self.expect(FAILED, OVERRUN).result["episodes"][0]["censored"])
+
+    def test_the_wait_of_the_last_cached_results_is_no_gap(self):
+        self.expect(PASSED, SMALL_CACHE, "expect.output_gap=5s")
+        self.expect(FAILED, SMALL_CACHE, "expect.output_gap=5s", "streams.cache_size=10MiB")
+
+    def test_a_harmless_fault_does_not_start_the_recovery_from_a_later_crash(self):
+        words = [sys.argv[1], "run", "concurrent-checkpoints", "--failures", ""]
+        self.assertRegex(subprocess.check_output(words, text=True), r"crash at 10.000 s: 2\.\d+ s")
 
     def test_the_recovery_does_not_jump_by_a_batch(self):
         lengths = [

@@ -9,7 +9,8 @@
 
 namespace wavetank::pipeline {
 
-CommittedResults::CommittedResults(const Deployment& deployment, const engine::TopicPlan& topic, bool rewrites) {
+CommittedResults::CommittedResults(const Deployment& deployment, const engine::TopicPlan& topic, bool rewrites,
+                                   bool by_window) {
   size_t results = 0;
   for (uint32_t p = 0; p < topic.partitions; ++p) {
     uint64_t followed = 0;
@@ -25,17 +26,18 @@ CommittedResults::CommittedResults(const Deployment& deployment, const engine::T
     }
   }
   const engine::VertexSpec& sink = *std::ranges::find(deployment.job.vertices, topic.vertex, &engine::VertexSpec::name);
-  if (rewrites || !engine::is_transactional(sink)) find_duplicates();
+  if (rewrites || !engine::is_transactional(sink)) find_duplicates(by_window);
 }
 
-void CommittedResults::find_duplicates() {
+void CommittedResults::find_duplicates(bool by_window) {
   // A replay can go to another partition, so the original is the copy that was readable first.
   std::vector<CommittedRun> by_time = runs_;
   std::ranges::stable_sort(by_time, {}, [](const CommittedRun& run) { return run.read->readable; });
   std::vector<uint64_t> hashes;
   for (const CommittedRun& run : by_time)
     for (const engine::Record& result : run.read->span())
-      hashes.push_back(mix64(mix64(mix64(result.fingerprint) + result.key) + static_cast<uint64_t>(result.time_ns)));
+      hashes.push_back(
+          mix64(mix64(mix64(by_window ? 0 : result.fingerprint) + result.key) + static_cast<uint64_t>(result.time_ns)));
   oracle::HashIndex index(hashes.size(), [&](size_t place) { return hashes[place]; });
   duplicates_.resize(hashes.size());
   size_t place = 0;

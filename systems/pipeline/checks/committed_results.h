@@ -17,8 +17,9 @@ struct CommittedRun {
 /// Refers to the deployment's client logs.
 class CommittedResults {
  public:
-  /// `rewrites`: a result may be written again, whatever the sink's mode.
-  CommittedResults(const Deployment& deployment, const engine::TopicPlan& topic, bool rewrites);
+  /// `rewrites`: a result may be written again, whatever the sink's mode. With `by_window`, results with the same key
+  /// and time are the same, whichever records they hold.
+  CommittedResults(const Deployment& deployment, const engine::TopicPlan& topic, bool rewrites, bool by_window = false);
 
   /// By partition and offset.
   const std::vector<CommittedRun>& runs() const { return runs_; }
@@ -26,7 +27,7 @@ class CommittedResults {
   bool is_duplicate(size_t number) const { return !duplicates_.empty() && duplicates_[number]; }
 
  private:
-  void find_duplicates();
+  void find_duplicates(bool by_window);
 
   std::vector<CommittedRun> runs_;
   std::vector<bool> duplicates_;

@@ -16,6 +16,7 @@
 #include "oracle/reference/ways.h"
 #include "systems/pipeline/checks/committed_results.h"
 #include "systems/pipeline/checks/result_clock.h"
+#include "wavetank/availability.h"
 
 namespace wavetank::pipeline {
 namespace {
@@ -267,6 +268,13 @@ class ConsumerMeter {
     return batch;
   }
 
+  /// New input pushes results out of a full cache, but the last ones wait for the commit. A job that waits for every
+  /// commit has shown that gap in its earlier cycles.
+  bool waits_for_last_commit(Time input_end, Time first_result, Interval gap) const {
+    return job_.writes == SinkWrites::kAtCommit && first_result + job_.commit_wait * 2 <= input_end &&
+           gap.began + 1_s >= input_end && gap.ended <= input_end + job_.commit_wait;
+  }
+
   void find_gaps(const ResultClock& clock, const std::string& sink, const std::vector<ResultBatch>& batches) {
     // The oldest result that is still to come after each batch is the one that a gap before that batch holds up.
     std::vector<const ResultBatch*> waiting(batches.size());
@@ -282,6 +290,8 @@ class ConsumerMeter {
     for (size_t i = 0; i < batches.size(); ++i) {
       const ResultBatch& batch = batches[i];
       if (!batch.censored) {
+        if (waits_for_last_commit(clock.input_end(), batches.front().readable, {all.since(), batch.readable}))
+          all.begin_at(batch.readable);
         if (all.add(batch.readable)) oldest = waiting[i];
         continue;
       }

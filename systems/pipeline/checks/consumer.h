@@ -38,6 +38,7 @@ struct JobCourse {
   /// If a result is an update of an aggregate, the rows that it is the first to contain. Each has its own latency.
   std::function<std::span<const engine::Record>(const engine::Record& result)> rows_in_update = {};
   SinkWrites writes = SinkWrites::kAtOnce;
+  bool reopens_windows = false;  ///< a replay emits closed windows again, with only the replayed records
 };
 
 /// The output gaps and latencies of all sinks, as observed up to `until`; docs/results.md defines them. The world need

@@ -100,7 +100,9 @@ scenarios::TimedRecoveries OutputRecovery::recoveries(const scenarios::RecoveryE
   std::vector<faults::TimedStep> steps = output_steps(fault_free);
   std::vector<faults::WrittenResults> usual_reads;
   if (std::ranges::any_of(fault_free.sinks, [](const auto& sink) { return sink.windowed || !writes_steadily(sink); })) {
-    const ArrivalCurve arrivals(deployment_.inputs, evidence.fault_free_progress);
+    // The first batch of a warm run has records from before time 0.
+    const Time start = Time{} - std::min(deployment_.scenario->warm_up, fault_free.cycle * 2);
+    const ArrivalCurve arrivals(deployment_.inputs, evidence.fault_free_progress, start);
     usual_reads = arrivals.read_times(evidence.fault_free_progress);
     if (usual_reads.empty()) return {evidence.by_progress, {}, fault_free.cycle * 3};
     steps.push_back({.buckets = arrivals.read_times(faults::progress_of(history_)),

@@ -8,6 +8,7 @@
 #include "engine/log/append_log.h"
 #include "engine/operators/log_sink.h"
 #include "systems/pipeline/checks/committed_results.h"
+#include "systems/pipeline/checks/key_order.h"
 #include "systems/pipeline/checks/result_clock.h"
 
 namespace wavetank::pipeline {
@@ -40,7 +41,9 @@ std::optional<Interval> due_times(const CommittedResults& results, const Committ
 SinkStepTimes times_of_sink(const Deployment& deployment, const engine::TopicPlan& topic, const JobCourse& job,
                             Time drained) {
   const ResultClock clock(deployment, topic.vertex, Time::never());
-  const CommittedResults results(deployment, topic, job.rewrites);
+  const bool by_window = job.reopens_windows &&
+                         key_order_of(deployment.job, deployment.plan, topic.vertex) == oracle::KeyOrder::kWindowEnds;
+  const CommittedResults results(deployment, topic, job.rewrites, by_window);
   const bool windowed = clock.longest_window() > 0_s;
   const bool transactional =
       engine::is_transactional(*std::ranges::find(deployment.job.vertices, topic.vertex, &engine::VertexSpec::name));
@@ -86,10 +89,11 @@ OutputTimes output_times_of(const Deployment& deployment, const faults::History&
   return times;
 }
 
-ArrivalCurve::ArrivalCurve(const Inputs& inputs, const faults::ProgressCurve& fault_free)
-    : step_(std::max(kFinestArrivalStep, (inputs.end() - Time{}) / kMostArrivalSteps)) {
+ArrivalCurve::ArrivalCurve(const Inputs& inputs, const faults::ProgressCurve& fault_free, Time start)
+    : step_(std::max(kFinestArrivalStep, (inputs.end() - Time{}) / kMostArrivalSteps)),
+      start_(Time{} - step_ * std::min((Time{} - start) / step_, kMostArrivalSteps)) {
   const Time end = std::max(inputs.end(), Time{});
-  for (Time at; at < end + step_; at += step_) {
+  for (Time at = start_; at < end + step_; at += step_) {
     uint64_t records = 0;
     for (const SourceInput& source : inputs.sources)
       for (uint32_t p = 0; p < source.workload.partitions(); ++p) records += source.workload.arrived_by(p, at);
@@ -99,15 +103,15 @@ ArrivalCurve::ArrivalCurve(const Inputs& inputs, const faults::ProgressCurve& fa
 }
 
 int64_t ArrivalCurve::arrived_by(Time at) const {
-  const int64_t step = (at - Time{} + step_ - 1_ns) / step_;
+  const int64_t step = (std::max(at, Time{}) - start_ + step_ - 1_ns) / step_;
   return arrived_[static_cast<size_t>(std::clamp<int64_t>(step, 0, std::ssize(arrived_) - 1))];
 }
 
 /// `number` counts from 1 and is at most the size of the input.
 Time ArrivalCurve::arrival_of(int64_t number) const {
   const auto after = std::ranges::lower_bound(arrived_, number);
-  if (after == arrived_.begin()) return {};
-  return Time{} + step_ * (after - arrived_.begin()) - step_ / (*after - after[-1]) * (*after - number);
+  if (after == arrived_.begin()) return start_;
+  return start_ + step_ * (after - arrived_.begin()) - step_ / (*after - after[-1]) * (*after - number);
 }
 
 std::vector<faults::WrittenResults> ArrivalCurve::read_times(const faults::ProgressCurve& progress) const {

@@ -33,7 +33,8 @@ OutputTimes output_times_of(const Deployment& deployment, const faults::History&
 /// Turns the sources' progress into delays: the nth record that they read is due when the nth record arrives.
 class ArrivalCurve {
  public:
-  ArrivalCurve(const Inputs& inputs, const faults::ProgressCurve& fault_free);
+  /// Earlier records count as arriving at `start`, which is not after time 0.
+  ArrivalCurve(const Inputs& inputs, const faults::ProgressCurve& fault_free, Time start);
 
   std::vector<faults::WrittenResults> read_times(const faults::ProgressCurve& progress) const;
 
@@ -42,7 +43,8 @@ class ArrivalCurve {
   Time arrival_of(int64_t number) const;
 
   Duration step_;
-  std::vector<int64_t> arrived_;  // by each multiple of step_
+  Time start_;
+  std::vector<int64_t> arrived_;  // by each multiple of step_ after start_
   int64_t most_markers_ = 0;      // without faults; input that brokers lose can count twice for a while
 };
 
