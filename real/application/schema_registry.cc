@@ -186,6 +186,7 @@ RegistryJson SchemaRegistry::route(const std::string& method, const Path& path, 
   if (call == "GET associations") return registry_error(404, "HTTP 404 Not Found");
   if (call == "GET schemas" && subject == "types") return {"JSON", "PROTOBUF", "AVRO"};
   if (call == "GET schemas" && subject == "ids" && path.size() > 2) return get_id(path);
+  if (call == "GET mode" && path.size() == 1) return {{"mode", "READWRITE"}};
   if (call == "PUT config")
     return {{"compatibility", levels_[subject] = parse_registry_json(body).at("compatibility").get<std::string>()}};
   if (call == "GET config")

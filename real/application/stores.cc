@@ -100,6 +100,7 @@ class RowCommands {
     OutputSpec output;
     std::filesystem::path file;
     std::unique_ptr<NodeProcess> process;
+    std::shared_ptr<PrintedRows> printed = std::make_shared<PrintedRows>(output.format);
   };
 
   void start() {
@@ -116,18 +117,16 @@ class RowCommands {
     const Reader& reader = *queue_.front().first;
     std::ranges::replace(errors_, '\n', ' ');
     const std::string errors(event_files::strip(errors_));
-    const std::string failure = fmt::format("`{}` {}{}{}", reader.output.command.front(),
-                                            ending.success ? "printed no rows, but a message" : ending.text,
-                                            errors.empty() ? "" : ": ", errors);
+    const std::string name = reader.output.command.front();
+    const std::string failure = fmt::format("`{}` {}{}{}", name, ending.text, errors.empty() ? "" : ": ", errors);
     // These are the shell's codes for a program that it cannot start.
     if (ending.text.ends_with("code 126") || ending.text.ends_with("code 127"))
       abandon(fmt::format("outputs.{}.command: {}", reader.output.name, failure),
               "write the program and each argument as an item of the list, and check that the program is installed");
-    const auto parse = [=, file = reader.file, format = reader.output.format]() -> TableRows {
-      TableRows rows = rows_in_text(contents_of(file), format == "auto" ? "jsonl" : format);
-      // A shell's pipeline exits with 0 although its first command has failed.
-      if (!ending.success || (rows && rows->empty() && !errors.empty())) return event_files::invalid(failure);
-      return rows;
+    const auto parse = [=, file = reader.file, printed = reader.printed]() -> TableRows {
+      if (!ending.success) return event_files::invalid(failure);
+      const TableRows rows = printed->read(contents_of(file), errors);
+      return rows ? rows : event_files::invalid(fmt::format("`{}` printed {}", name, rows.error().message));
     };
     site_.world.loop.offload(parse, std::move(queue_.front().second));
     queue_.pop_front();
@@ -175,18 +174,37 @@ TableRows rows_in_text(std::string_view text, std::string_view format) {
   return rows;
 }
 
+TableRows PrintedRows::read(std::string_view text, const std::string& errors) {
+  TableRows rows = rows_in_text(text, format_);
+  if (!rows) return rows;
+  const std::string_view first_line = text.substr(0, text.find('\n'));
+  if (!errors.empty() && (rows->empty() || rows->size() < count_))
+    return event_files::invalid(fmt::format("{} rows, but a message: {}", rows->empty() ? "no" : "fewer", errors));
+  if (count_ > 0 && rows->empty() && (first_line.empty() || first_line != first_line_))
+    return event_files::invalid("no rows, although it had before; either it failed, or the store lost everything");
+  if (count_ > 0 && format_.ends_with("sv") && first_line != first_line_)
+    return event_files::invalid("another header than before: " + escape::excerpt(first_line));
+  count_ = rows->size();
+  first_line_ = first_line;
+  return rows;
+}
+
 TableRows rows_in_files(const std::filesystem::path& folder, const std::string& pattern, std::string_view format) try {
   std::string glob = (std::filesystem::path(pattern) / "").lexically_normal().parent_path();
   if (glob.empty()) glob = "*";
   const int flags = FNM_LEADING_DIR | (glob.find("**") == std::string::npos ? FNM_PATHNAME : 0);
-  if (const size_t any = glob.find("**/*"); any != std::string::npos) glob.erase(any, 3);
+  std::string shallow = glob;  // `**` also stands for no folder
+  if (const size_t any = glob.find("**/"); any != std::string::npos) shallow.erase(any, 3);
+  const auto matches = [&](const std::string& name) {
+    return ::fnmatch(glob.c_str(), name.c_str(), flags) == 0 || ::fnmatch(shallow.c_str(), name.c_str(), flags) == 0;
+  };
   std::set<std::string> names;
   if (std::filesystem::is_regular_file(folder / pattern))
     names.insert(pattern);
   else
     for (const auto& entry : std::filesystem::recursive_directory_iterator(folder))
       if (const std::string name = entry.path().lexically_relative(folder);
-          !entry.is_directory() && ::fnmatch(glob.c_str(), name.c_str(), flags) == 0 && !is_unfinished_file(name, glob))
+          !entry.is_directory() && matches(name) && !is_unfinished_file(name, glob))
         names.insert(name);
   std::vector<std::string> all;
   for (const std::string& name : names) {

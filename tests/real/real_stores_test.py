@@ -38,8 +38,8 @@ class Stores(unittest.TestCase):
     def setUp(self):
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
 
-    def wavetank(self, code, example, *settings):
-        words = [word for one in settings for word in ("--set", one)]
+    def wavetank(self, code, example, *settings, options=()):
+        words = [word for one in settings for word in ("--set", one)] + list(options)
         done = subprocess.run([PROGRAM, "test", ROOT / "examples/real" / example / "scenario.yaml", *words],
                               cwd=self.folder, text=True, capture_output=True, check=False)
         self.assertEqual(done.returncode, code, done.stdout + done.stderr)
@@ -66,10 +66,10 @@ class Stores(unittest.TestCase):
         sale = b"\0\0\0\0\7\x0es-00001\x08oslo\x08\x80\x80\x80\x80\x80\x64".decode("latin-1")
         record = {"topic": "sales", "partition": 0, "offset": 0, "payload": sale}
         (self.folder / "dump").write_text(json.dumps(record, ensure_ascii=False), encoding="latin-1")
-        text = self.wavetank(6, "avro-windows", KILL, f"inputs.sales.file={self.folder}/dump",
+        text = self.wavetank(6, "avro-windows", KILL, f"inputs.sales.file={self.folder}/dump", "inputs.sales.records=90",
                              f"services.registry.command=[python3, {self.folder}/registry.py]",
                              "outputs={code: {command: ['false']}, pipe: {command: [sh, -c, 'cat absent | sort']}}")
-        self.assertIn("revenue: 400 results", text)
+        self.assertIn("revenue: 90 results", text)
         self.assertNotIn("revenue cannot be judged", text)
         self.assertIn("could not be read: `false` exited with code 1", text)
         self.assertIn("could not be read: `sh` printed no rows, but a message", text)
@@ -80,7 +80,7 @@ class Stores(unittest.TestCase):
                         "sasl.mechanism": "PLAIN", "sasl.username": "shop", "sasl.password": "example"}
             client = self.folder / "client.py"
             client.write_text(f"import confluent_kafka\nconfluent_kafka.Producer({settings}).list_topics()\n")
-            self.assertRegex(self.wavetank(2, "avro-windows", f"workers.command=[python3, {client}]"),
+            self.assertRegex(self.wavetank(2, "avro-windows", f"workers.command=[python3, {client}]", options=["-j1"]),
                              f"worker-1 connects to Kafka with {word}.*security.protocol=PLAINTEXT")
 
 

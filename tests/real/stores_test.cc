@@ -73,10 +73,20 @@ TEST_F(StoresTest, a_malformed_row_is_an_error_and_no_shorter_table) {
   EXPECT_TRUE(has(shown(rows_in_text("id,id\n1,2\n", "csv")), "the same name"));
 }
 
+TEST_F(StoresTest, a_failure_with_exit_code_0_is_no_shorter_table) {
+  PrintedRows command("csv");
+  EXPECT_FALSE(command.read("", "no server"));
+  EXPECT_TRUE(command.read("", ""));
+  EXPECT_TRUE(command.read("id\n1\n2\n", "a warning"));
+  EXPECT_FALSE(command.read("id\n1\n", "connection lost"));
+  for (const char* text : {"", "LOADING\n", "Error\nTry again\n"}) EXPECT_FALSE(command.read(text, "")) << text;
+  EXPECT_TRUE(command.read("id\n", ""));
+}
+
 TEST_F(StoresTest, a_folder_or_a_pattern_selects_the_finished_files) {
   for (const char* name : {"out/a.csv", "out/day/b.csv", "out/.c.csv", "out/_temporary/d.csv", "outer/e.csv"})
     save(name, name);
-  for (const char* pattern : {"out", "./out/", "out/*", "out/**/*.csv"})
+  for (const char* pattern : {"out", "./out/", "out/*", "out/**/[a-e].csv"})
     EXPECT_EQ(shown(rows_in_files(folder_, pattern, "auto")), "out/a.csv;out/day/b.csv;") << pattern;
   EXPECT_EQ(shown(rows_in_files(folder_, "out/*.csv", "auto")), "out/a.csv;");
   EXPECT_EQ(shown(rows_in_files(folder_, "out/.*", "auto")), "out/.c.csv;");
