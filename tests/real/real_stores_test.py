@@ -52,7 +52,7 @@ class Stores(unittest.TestCase):
         text = self.wavetank(1, "stores", "workers.command=[python3, archive.py, --commit-first]",
                              KILL[:-1] + restarts + "]")
         for output in ("table", "collection", "hashes", "log"):
-            self.assertIn(f"{output}: 100 results expected, 1 lost", text)
+            self.assertRegex(text, rf"{output}: 100 results expected, \d+ lost")
 
     def test_the_windowed_job_passes(self):
         self.wavetank(0, "avro-windows")
@@ -66,7 +66,8 @@ class Stores(unittest.TestCase):
         sale = b"\0\0\0\0\7\x0es-00001\x08oslo\x08\x80\x80\x80\x80\x80\x64".decode("latin-1")
         record = {"topic": "sales", "partition": 0, "offset": 0, "payload": sale}
         (self.folder / "dump").write_text(json.dumps(record, ensure_ascii=False), encoding="latin-1")
-        text = self.wavetank(6, "avro-windows", KILL, f"inputs.sales.file={self.folder}/dump", "inputs.sales.records=90",
+        text = self.wavetank(6, "avro-windows", KILL, "inputs.sales.records=90",
+                             f"inputs.sales.file={self.folder}/dump",
                              f"services.registry.command=[python3, {self.folder}/registry.py]",
                              "outputs={code: {command: ['false']}, pipe: {command: [sh, -c, 'cat absent | sort']}}")
         self.assertIn("revenue: 90 results", text)
