@@ -22,8 +22,10 @@ FailedRequests::FailedRequests(const Record& record, const OutputReview& review)
     if (obscures(output) || !output.reference.doubt.empty()) continue;
     for (const Row& row : output.effects.rows)
       if (row.record->current) without_effect_.erase(input_of(output, row.fields));
-    rerouted_ |= !output.dead_letters &&
-                 !compare_output(output.reference, {output.reference.all, output.effects}, input_).unexpected.empty();
+    if (output.dead_letters) continue;
+    const OutputComparison found = compare_output(output.reference, {output.reference.all, output.effects}, input_);
+    for (const ResultDifference& each : found.unexpected)
+      rerouted_ |= !failed_.contains(input_.source_of(*each.found.back(), each.fields).value_or(SIZE_MAX));
   }
   find_partners();
 }
@@ -102,7 +104,7 @@ void FailedRequests::weigh(const JudgedOutput& output, const OutputComparison& f
   const Differences* const own = ruling.differences;
   const bool of_values =
       own == &found.lower || own == &found.higher || own == &found.changed || own == &found.unexpected;
-  if (!of_values && !(own == &found.lost && may_explain(output, found.lost))) return;
+  if (!of_values && !(own == &found.lost && (!found.unexpected.empty() || may_explain(output, found.lost)))) return;
   ruling.weight = Ruling::Weight::kDoubt;
   ruling.doubt = "which may depend on a request that failed or timed out";
 }

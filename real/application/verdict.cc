@@ -22,6 +22,37 @@ constexpr size_t kMostWitnessesOfKind = 5;
 /// Each lists all inputs of its key.
 constexpr size_t kMostDescribedResults = 1000;
 
+/// An output that names no service at all may read any of them.
+bool may_be_judged(const ServiceSpec& service, const ApplicationSpec& spec) {
+  return service.http || service.schema_registry || std::ranges::any_of(spec.outputs, [&](const OutputSpec& output) {
+           const std::string text = fmt::format("{} {}", output.database, fmt::join(output.command, " "));
+           const auto is_named = [&](const ServiceSpec& each) {
+             return output.name == each.name || has_word(text, each.name) ||
+                    text.find(fmt::format(":{}", each.port)) != std::string::npos;
+           };
+           return is_named(service) || (!spec.is_topic(output) && std::ranges::none_of(spec.services, is_named));
+         });
+}
+
+/// A part of a failed request is invisible in a store that is no output. "" if no such request has called one.
+std::string unjudged_store_doubt(const ApplicationSpec& spec, const Record& record) {
+  const std::vector<RecordedNode>& nodes = record.header.nodes;
+  for (const ServiceSpec& service : spec.services) {
+    if (may_be_judged(service, spec)) continue;
+    std::set<NodeId> callers;
+    for (const Exchange& each : record.exchanges)
+      if (each.at >= Time{} && each.server < nodes.size() && nodes[each.server].role == service.name)
+        callers.insert(each.client);
+    for (const InputEntry& each : record.input)
+      if (each.request && each.acknowledged == Time::never() && callers.contains(each.request->server))
+        return fmt::format(
+            "{0} failed, and may have left a part of its results in {1}, which no output reads. List its table under "
+            "`outputs`, or `{1}: {{guarantee: none}}` if it holds no results",
+            place_text(each), service.name);
+  }
+  return {};
+}
+
 class Verdicts {
  public:
   Verdicts(const Record& record, const OutputReview& review, bool caught_up, scenarios::RunResult& run)
@@ -51,10 +82,12 @@ class Verdicts {
     std::ranges::copy(found.wrong_inputs, std::back_inserter(judgement_.wrong));
   }
 
-  OutputJudgement finish() {
+  /// `doubt`, unless it is empty, concerns all outputs.
+  OutputJudgement finish(const std::string& doubt) {
     if (findings_.empty()) finding_of(false).waivers.emplace_back("the application has no output that is judged");
     for (auto& [guarantee, finding] : findings_) {
       add_common_waivers(finding);
+      if (!doubt.empty()) finding.waivers.push_back(doubt);
       finding.verdict = finding.violations > 0    ? Verdict::kViolated
                         : finding.waivers.empty() ? Verdict::kHolds
                                                   : Verdict::kWaived;
@@ -168,10 +201,10 @@ class Verdicts {
   void add_common_waivers(Finding& finding) const {
     if (!caught_up_) finding.waivers.emplace_back("the application did not catch up, so missing output may yet come");
     if (last_failed_ != nullptr)
-      finding.waivers.push_back(
-          fmt::format("{} {}, and no later request shows that its server has recovered. If the fault outlasted the "
-                      "input, send more",
-                      place_text(*last_failed_), last_failed_->error));
+      finding.waivers.push_back(fmt::format(
+          "{} {}, and too few later requests show that its server has recovered. If the fault outlasted the "
+          "input, send more",
+          place_text(*last_failed_), last_failed_->error));
     for (const std::string& topic : unknown_topics_)
       finding.waivers.push_back(
           fmt::format("the topic {} was written only under the fault. If it takes records that the application gave "
@@ -233,7 +266,7 @@ OutputJudgement judge_by_reference(const ApplicationSpec& spec, const Record& re
   const OutputReview review(spec, record);
   Verdicts verdicts(record, review, caught_up, run);
   for (const JudgedOutput& output : review.outputs()) verdicts.add(output);
-  return verdicts.finish();
+  return verdicts.finish(unjudged_store_doubt(spec, record));
 }
 
 std::vector<LearntOutput> learnt_outputs(const ApplicationSpec& spec, const Record& record) {

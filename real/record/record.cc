@@ -62,17 +62,22 @@ Time Record::first_fault() const {
   return first;
 }
 
+/// After the faults, one of the last few counts too, because a server may keep one dead connection in its pool.
 const InputEntry* Record::last_failed_request() const {
-  std::map<std::pair<std::string_view, NodeId>, std::pair<Time, const InputEntry*>> latest;
-  for (const InputEntry& each : input) {
-    if (!each.request || each.request->ended == Time::never()) continue;
-    auto& known = latest[{each.topic, each.request->server}];
-    if (each.request->began >= known.first) known = {each.request->began, &each};
+  constexpr size_t kRequestsOfRecovery = 10;
+  Time calm;
+  for (const faults::LedgerEntry& fault : faults.ledger)
+    if (fault.started) calm = std::max(calm, fault.ended ? fault.end : fault.start);
+  std::map<std::pair<std::string_view, NodeId>, std::multimap<Time, const InputEntry*>> servers;
+  for (const InputEntry& each : input)
+    if (each.request && each.request->ended != Time::never() &&
+        std::ranges::count(ending.survey.absent, each.request->server) == 0)
+      servers[{each.topic, each.request->server}].emplace(each.request->began, &each);
+  for (const auto& [server, requests] : servers) {
+    size_t later = 0;
+    for (auto each = requests.rbegin(); each != requests.rend() && later < kRequestsOfRecovery; ++each, ++later)
+      if (each->second->acknowledged == Time::never() && (later == 0 || each->first > calm)) return each->second;
   }
-  for (const auto& [key, last] : latest)
-    if (last.second != nullptr && last.second->acknowledged == Time::never() &&
-        std::ranges::count(ending.survey.absent, key.second) == 0)
-      return last.second;
   return nullptr;
 }
 

@@ -45,9 +45,10 @@ void InputFeeder::write_early_input() {
 void InputFeeder::finish_preloading() {
   application_ready_ = true;
   if (!preloads()) return;
-  for (site_.wake_at(site_.now()); !requests_.idle();) site_.step();
-  const Record& record = site_.recorder.record();
   const Time deadline = site_.now() + site_.setup.ready_within;
+  for (site_.wake_at(site_.now()); !requests_.idle(); site_.step(deadline))
+    if (site_.now() >= deadline) abandon("ready_within: the application has not taken all preloaded requests");
+  const Record& record = site_.recorder.record();
   std::set<std::tuple<NodeId, std::string, TopicPartition, int64_t>> positions;
   for (size_t known = SIZE_MAX, next = 0; std::exchange(known, positions.size()) != positions.size();) {
     if (site_.now() > deadline)

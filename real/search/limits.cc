@@ -35,6 +35,9 @@ std::vector<std::string> limits_of(const SearchSubject& subject, const RealOptio
     if (std::ranges::count(profile.steps, service, &Profile::Step::peer) == 0)
       limits.push_back(fmt::format(
           "No request of a worker to {} was seen, so it got no fault. It needs a `ready` text or a `port`.", service));
+  if (const ApplicationSpec* const spec = application_of(subject.scenario);
+      spec != nullptr && !std::ranges::all_of(spec->inputs, &InputSpec::is_topic))
+    limits.emplace_back("No failed request was sent again, so duplicates from a caller's retry were not tested.");
   if (!options.isolated) limits.emplace_back("Without isolation, no worker was cut off or replaced.");
   if (options.strict.ordered.empty())
     limits.emplace_back(

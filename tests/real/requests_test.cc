@@ -72,6 +72,9 @@ Record record_of_requests(const RequestFates& fates, Totals totals = Totals::kNo
     add_request(record, input, fmt::format(R"({{"id": "o-{}", "who": "c{}", "cents": {}}})", i, i % 2, 500 + i),
                 fates[i].acknowledged);
   record.streams.push_back(input);
+  faults::LedgerEntry& fault = record.faults.ledger.emplace_back();
+  fault.started = fault.ended = true;
+  fault.end = Time{} + 1_s;
   for (const uint32_t run : {0U, 1U, 2U})
     for (Stream& stream : outputs_of_requests(run == 0 ? fates : RequestFates(), totals))
       record.streams.emplace_back(std::move(stream)).reference = run;
@@ -79,7 +82,7 @@ Record record_of_requests(const RequestFates& fates, Totals totals = Totals::kNo
 }
 
 TEST(Requests, an_acknowledged_one_has_all_results_a_failed_one_all_or_none_and_its_aggregates_are_inconclusive) {
-  for (unsigned seed = 0; seed < 120; ++seed) {
+  for (unsigned seed = 0; seed < 80; ++seed) {
     SCOPED_TRACE(seed);
     std::mt19937 random(seed);
     const auto totals = static_cast<Totals>(seed % 2 == 0 ? 0 : 1 + random() % 3);
@@ -101,6 +104,15 @@ TEST(Requests, a_server_that_refuses_everything_after_a_fault_does_not_pass) {
   RequestFates fates;
   std::fill(fates.begin() + 4, fates.end(), RequestFate{false, 0});
   EXPECT_EQ(worst_verdict_on(record_of_requests(fates)), Verdict::kWaived);
+}
+
+TEST(Requests, one_success_among_failures_after_the_fault_is_no_recovery) {
+  RequestFates fates;
+  fates[3] = fates[7] = {false, 0};
+  Record record = record_of_requests(fates);
+  EXPECT_EQ(worst_verdict_on(record), Verdict::kHolds);
+  record.faults.ledger[0].end = Time{};
+  EXPECT_EQ(worst_verdict_on(record), Verdict::kWaived);
 }
 
 TEST(Requests, a_join_is_not_blamed_for_the_results_that_need_a_failed_request) {

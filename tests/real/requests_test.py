@@ -39,9 +39,10 @@ class RequestsTest(unittest.TestCase):
     def test_a_command_that_fails_during_an_outage_needs_no_results(self):
         insert = ("WITH o AS (INSERT INTO orders SELECT * FROM json_populate_record(null::orders, '$(cat)') "
                   "RETURNING *) INSERT INTO outbox (id, event) SELECT id, to_json(o) FROM o")
-        command = json.dumps(["sh", "-c", f'psql -X -h localhost -U shop postgres -c "{insert}"'])
-        run = self.last_run(0, "outbox", "inputs.requests.records=30", 'inputs.requests.http=""',
-                            f"inputs.requests.command={command}", "faults=[{at: 2s, kill: postgres, restart_after: 1s}]")
+        rows = {"file": str(EXAMPLES / "postgres-http/orders.jsonl"), "records": 30, "unique": "id",
+                "command": ["sh", "-c", f'psql -X -h localhost -U shop postgres -c "{insert}"']}
+        run = self.last_run(0, "outbox", f"inputs.requests={json.dumps(rows)}",
+                            "faults=[{at: 2s, kill: postgres, restart_after: 1s}]")
         self.assertIn("not acknowledged", " ".join(run["caveats"]))
 
 

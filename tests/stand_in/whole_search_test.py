@@ -174,6 +174,13 @@ class WholeSearchTest(unittest.TestCase):
         self.assertEqual(run["real"]["cause"]["pattern"], "dual-write")
         self.assertIn("is in rows, but not in orders", run["real"]["cause"]["story"])
 
+    def test_a_dual_write_does_not_pass_if_its_store_is_no_output(self):
+        settings = ("workers.command=[api, store, produce, reply]",
+                    "faults=[{on: {message: Produce, by: workers, nth: 3}, kill: here, restart_after: 1s}]",
+                    'services={store: {command: [store, "${WAVETANK_SHARED}/rows"], port: 5432}}')
+        self.assertIn("in store, which no output reads", str(self.service(6, *settings)["findings"]))
+        self.service(0, *settings, "outputs={store: {guarantee: none}}")
+
     def test_requests_must_succeed_before_and_after_a_fault(self):
         self.service(2, "workers.command=[api, store, reply]")
         self.assertIn("got status 503 before any fault", self.text)
