@@ -17,6 +17,8 @@ namespace {
 constexpr Duration kReconnectPause = 100_ms;
 constexpr Duration kShortestRequestBackoff = 250_ms;
 constexpr Duration kLongestRequestBackoff = 2_s;
+/// A client whose requests fail keeps this many until the fault has ended, so that they can show a recovery.
+constexpr size_t kReservedRequests = 3;
 constexpr size_t kLongestKeptReply = 64 << 10;
 constexpr size_t kQuotedReplyBytes = 200;
 constexpr std::string_view kEndOfHttpHeader = "\r\n\r\n";
@@ -41,6 +43,12 @@ std::string http_failure(std::string& received, const std::string& without_reply
   if (status.empty()) return without_reply + quoted_reply(received);
   return "got status " + status +
          quoted_reply(received.substr(received.find(kEndOfHttpHeader) + kEndOfHttpHeader.size()));
+}
+
+bool awaits_end_of_fault(const Record& record) {
+  return record.ending.healed == Time::never() &&
+         std::ranges::any_of(record.faults.ledger,
+                             [](const faults::LedgerEntry& each) { return each.started && !each.ended; });
 }
 
 }  // namespace
@@ -93,6 +101,9 @@ void RequestSender::poll() {
     site_.fail(first_failure_, failed_server_);
   for (auto& [key, client] : clients_) {
     if (client.busy || client.queue.empty()) continue;
+    if (client.backoff > 0_s && client.queue.size() <= kReservedRequests &&
+        awaits_end_of_fault(site_.recorder.record()))
+      client.next_attempt = std::max(client.next_attempt, site_.world.loop.now() + kShortestRequestBackoff);
     if (const Duration wait = client.next_attempt - site_.world.loop.now(); wait > 0_s) {
       site_.wake_at(site_.now() + wait);
       continue;
