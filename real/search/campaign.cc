@@ -236,7 +236,8 @@ class Campaign {
   /// Until the workers are back, and then until each partition has had new input.
   void recover(const Trial& trial, Time began, Time healed) {
     const auto takes_requests = [&] {
-      return site_.setup.requests.empty() || (input_.requests().idle() && record().last_failed_request() == nullptr);
+      return site_.setup.requests.empty() || input_.is_exhausted() ||
+             (input_.requests().idle() && record().last_failed_request() == nullptr);
     };
     while (!(are_workers_back(healed) && takes_requests()) && site_.now() < healed + patience())
       flow(trial, began, healed + patience());
@@ -251,6 +252,7 @@ class Campaign {
       for (; fed < record().input.size() && record().input[fed].acknowledged != Time::never(); ++fed)
         unfed.erase({record().input[fed].topic, record().input[fed].partition});
     }
+    while (!takes_requests() && site_.now() < healed + patience()) flow(trial, began, healed + patience());
   }
 
   void attempt(const Trial& trial, TrialOutcome& outcome) {
@@ -275,7 +277,8 @@ class Campaign {
     outcome.orders = orders_in(record(), began);
     outcome.exits = exits_of(deployment_.snapshot());
     std::erase_if(outcome.exits, [&](const scenarios::ProcessExit& exit) { return exit.at < began; });
-    if (outcome.state == State::kPassed) qualify(plan, ran_dry, outcome);
+    const bool needs_input = ran_dry && outcome.state == State::kDoubtful && record().last_failed_request() != nullptr;
+    if (outcome.state == State::kPassed || needs_input) qualify(plan, ran_dry, outcome);
   }
 
   /// A pass counts only if the faults have hit, and input has followed them.
