@@ -30,7 +30,7 @@ class RequestsTest(unittest.TestCase):
         self.assertEqual(self.last_run(1, "dual-write")["real"]["cause"]["pattern"], "dual-write")
 
     def test_the_outbox_survives_a_kill_after_each_of_its_writes(self):
-        run = self.last_run(0, "outbox", "inputs.requests.records=100", f"""faults=[
+        run = self.last_run(0, "outbox", "inputs.checkout.records=100", f"""faults=[
             {{on: {{message: service.reply, to: api, nth: 5}}, {KILL}}},
             {{on: {{message: ProduceResponse, to: relay, nth: 5}}, {KILL}}},
             {{on: {{message: OffsetCommit, by: billing, nth: 8}}, {KILL}}}]""")
@@ -41,7 +41,7 @@ class RequestsTest(unittest.TestCase):
                   "RETURNING *) INSERT INTO outbox (id, event) SELECT id, to_json(o) FROM o")
         rows = {"file": str(EXAMPLES / "postgres-http/orders.jsonl"), "records": 30, "unique": "id",
                 "command": ["sh", "-c", f'psql -X -h localhost -U shop postgres -c "{insert}"']}
-        run = self.last_run(0, "outbox", f"inputs.requests={json.dumps(rows)}",
+        run = self.last_run(0, "outbox", f"inputs.checkout={json.dumps(rows)}",
                             "faults=[{at: 2s, kill: postgres, restart_after: 1s}]")
         self.assertIn("not acknowledged", " ".join(run["caveats"]))
 

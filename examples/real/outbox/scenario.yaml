@@ -10,7 +10,7 @@ programs:
   relay: {command: [python3, outbox.py, relay]}
   billing: {command: [python3, outbox.py, billing]}
 inputs:
-  requests: {file: ../postgres-http/orders.jsonl, records: 900, unique: id, http: "http://api:8080/orders"}
+  checkout: {file: ../postgres-http/orders.jsonl, records: 900, unique: id, http: "http://api:8080/orders"}
 outputs:
   orders: {database: "postgresql://shop@localhost:5432/postgres", guarantee: exactly_once}
   placed: {partitions: 2, guarantee: none}
