@@ -156,7 +156,12 @@ std::string nothing_lost_sentence(const SuiteResult& suite) {
   };
   // Of a run that gave up nobody knows what would have become of the rest.
   const bool known = std::ranges::all_of(suite.runs, [&](const scenarios::RunResult& run) {
-    return judged(run, "exactly-once", faults::Verdict::kHolds) && judged(run, "convergence", faults::Verdict::kHolds);
+    // An application can have outputs with each guarantee.
+    const auto may_differ = [](const faults::Finding& each) {
+      return each.invariant == "at-least-once" && (each.verdict != faults::Verdict::kHolds || each.doubled > 0);
+    };
+    return std::ranges::none_of(run.findings, may_differ) && judged(run, "exactly-once", faults::Verdict::kHolds) &&
+           judged(run, "convergence", faults::Verdict::kHolds);
   });
   const bool failing = std::ranges::any_of(suite.scenarios, [](const ScenarioResult& one) { return one.failing > 0; });
   const bool dropped = std::ranges::any_of(
