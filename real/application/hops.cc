@@ -85,6 +85,22 @@ class HopSearch {
     }
   }
 
+  /// Of several programs that may write the output and had the record, one that no fault has touched did not lose it.
+  void clear_untouched() {
+    if (result_.kind != DamagedResult::Kind::kLost || target_ != result_.output || suspects_ != last_writers_) return;
+    const std::vector<RecordedNode>& nodes = record_.header.nodes;
+    Flow::Names touched;
+    for (const ProcessEvent& event : record_.events) {
+      if (event.node == kNoNode || event.at < Time{}) continue;
+      if (!nodes[event.node].in_pipeline) return;  // the fault of a server touches all its clients
+      touched.insert(nodes[event.node].role);
+    }
+    for (const Exchange& each : record_.exchanges)
+      if (each.treatment != Treatment::kPassed) touched.insert(nodes[each.client].role);
+    std::erase_if(touched, [&](const std::string& role) { return !suspects_.contains(role); });
+    if (!touched.empty()) walk_back(touched);
+  }
+
   scenarios::FailureCause explain(Damage damage, std::vector<TracedResult> results) {
     Record stage = narrowed_to(record_, suspects_);
     if (sources_.size() == 1 && hops_.contains(*sources_.begin())) take_as_input(*sources_.begin(), stage);
@@ -231,6 +247,7 @@ std::optional<scenarios::FailureCause> cause_at_hop(const ApplicationSpec& spec,
       damaged, {}, [](const DamagedResult& each) { return std::pair(each.kind, each.inputs.front()); });
   HopSearch search(record, flow, first);
   search.walk_back(possible_writers(spec, flow, first.output));
+  search.clear_untouched();
   return search.explain(damage, results);
 }
 

@@ -4,11 +4,14 @@
 #include <algorithm>
 
 #include "real/application/learning.h"
+#include "real/judge/judge.h"
 #include "real/progress/obstacles.h"
+#include "real/record/file.h"
 #include "real/record/flow.h"
 #include "real/search/standard_set.h"
 #include "real/search/variation.h"
 #include "scenarios/text/reader.h"
+#include "tests/where.h"
 
 namespace wavetank::real {
 namespace {
@@ -109,6 +112,21 @@ TEST(Pipeline, a_reference_is_incomplete_until_the_relay_has_polled_in_vain) {
   EXPECT_EQ(missing(), 1U);
   record.exchanges.push_back({.at = Time{} + 3_s, .client = 2, .server = 1, .api = "service"});
   EXPECT_EQ(missing(), 0U);
+}
+
+// Recorded on Kafka: intake fills a SQLite outbox, relay repeats a record in `placed`, and billing commits too early.
+TEST(Pipeline, a_loss_behind_an_outbox_is_traced_to_the_last_program) {
+  const Record record =
+      read_record(std::string(kSourceFolder) + "/tests/real/records/pipeline.record.jsonl.gz").value();
+  const scenarios::Scenario scenario =
+      scenarios::read_scenario_text({&application_kind(), 1}, "", record.header.scenario)
+          .scenario.value_or(scenarios::Scenario(application_kind()));
+  const ApplicationRun run;
+  EXPECT_EQ(judge(*application_experiment(scenario, run), record)
+                .real.value_or(scenarios::RealRun())
+                .cause.value_or(scenarios::FailureCause())
+                .title,
+            "In billing, between placed and rows: an offset was committed before its result was safe");
 }
 
 TEST(Pipeline, a_consumer_that_asked_for_its_topic_too_early_is_named_with_its_log) {
