@@ -147,7 +147,7 @@ class Search {
 
   bool has_room() {
     if (searching_.full() || scenarios::wall_clock() + kShortestRun > settings_.deadline) return false;
-    return (runs_.size() < 2 * settings_.cores && !candidates_.has_likely()) ||
+    return runs_.size() < size_t{settings_.cores} * (candidates_.has_likely() ? 1 : 2) ||
            (std::exchange(may_grow_, false) && available_memory() > kMemoryOfRun);
   }
 
