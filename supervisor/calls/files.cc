@@ -1,4 +1,4 @@
-// Files: their dates, locks and sync times, and the stand-ins for /proc.
+// Files: their locks and sync times, and the stand-ins for /proc.
 #include <fcntl.h>
 #include <sys/file.h>
 #include <sys/syscall.h>
@@ -55,48 +55,20 @@ std::optional<std::string> stand_in_for(const Call& call, const std::string& pat
   return std::nullopt;
 }
 
-bool was_during_run(const Kernel& kernel, const timespec& time) {
-  if (std::pair(time.tv_sec, time.tv_nsec) < std::pair(kernel.real_start.tv_sec, kernel.real_start.tv_nsec))
-    return false;
-  timespec now{};
-  ::syscall(SYS_clock_gettime, CLOCK_REALTIME, &now);  // the vDSO would execute rdtsc
-  return time.tv_sec <= now.tv_sec;
-}
-
 }  // namespace
 
 Next on_open(const Call& call) {
   constexpr std::string_view kProc = "/proc/";
   const size_t index = call.number == SYS_open ? 0 : 1;
   const std::string path = call.thread.read(call.args[index], 64);
-  if (!path.starts_with(kProc)) return Next::kResume;
-  if (const std::optional<std::string> text = stand_in_for(call, path.c_str() + kProc.size())) {
+  if (!path.starts_with(kProc)) {
+    if ((call.args[index + 1] & O_CREAT) != 0)
+      note_creation(call, index == 0 ? AT_FDCWD : call.integer(0), call.args[index]);
+  } else if (const std::optional<std::string> text = stand_in_for(call, path.c_str() + kProc.size())) {
     const std::string file = call.kernel.folder + "/stand-in";
     replace_file(file, *text);
     call.perform_with(index, call.kernel.clock.stage(file));
   }
-  return Next::kResume;
-}
-
-/// Folders have a fixed date, because processes outside the run change some of them.
-Next on_stat(const Call& call) {
-  Kernel& kernel = call.kernel;
-  if (call.perform() != 0) return Next::kResume;
-  const uint64_t address = call.args[call.number == SYS_newfstatat ? 2 : 1];
-  auto status = call.thread.get<struct stat>(address);
-  const std::pair file(status.st_dev, status.st_ino);
-  if (!S_ISREG(status.st_mode) || was_during_run(kernel, status.st_mtim)) {
-    const Time changed = S_ISREG(status.st_mode) ? kernel.modified.try_emplace(file, call.now()).first->second : Time{};
-    const Duration date = changed - Time{} + kernel.clock.base_of(CLOCK_REALTIME);
-    status.st_mtim = {date / 1_s, date.ns % (1_s).ns};
-  }
-  status.st_atim = status.st_ctim = status.st_mtim;
-  if (!call.process().is_harness) {
-    status.st_dev = kernel.devices.try_emplace(status.st_dev, kernel.devices.size() + 1).first->second;
-    if (S_ISSOCK(status.st_mode) || S_ISFIFO(status.st_mode))
-      status.st_ino = kernel.stream_inodes.try_emplace(file, kernel.stream_inodes.size() + 1).first->second;
-  }
-  call.thread.put(address, status);
   return Next::kResume;
 }
 

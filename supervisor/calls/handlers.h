@@ -36,7 +36,12 @@ Handler on_kill, on_suspend, on_signal_wait, on_signalfd, on_wait_for_child, on_
 Next read_signal(const Call& call, const OpenFile& file);
 
 // files.cc
-Handler on_open, on_stat, on_statfs, on_sync, on_lock;
+Handler on_open, on_statfs, on_sync, on_lock;
+
+// file_dates.cc
+Handler on_stat, on_make_folder, on_change_entry, on_touch;
+/// Unless the file exists, performs the call, and dates the new file and its folder. `name` is an address.
+void note_creation(const Call& call, int folder, uint64_t name);
 
 // resources.cc
 Handler on_getrandom, on_getrusage, on_getcpu, on_affinity, on_sysinfo;

@@ -149,6 +149,7 @@ Next on_read(const Call& call) {
 Next on_write(const Call& call) {
   const OpenFile file = call.open(call.integer(0));
   const mode_t mode = file.status.st_mode;
+  if (S_ISREG(mode) || call.socket_of(file) != nullptr) call.thread.idle_calls = 0;
   if (S_ISREG(mode)) call.kernel.modified[{file.status.st_dev, file.status.st_ino}] = call.now();
   if (!file.copy || S_ISREG(mode) || S_ISCHR(mode)) return Next::kResume;
   call.kernel.scheduler.note_io();

@@ -66,6 +66,9 @@ constexpr CallFamily kCallTable[] = {
     {on_exit_thread, "exit"},
     {on_open, "open openat"},
     {on_stat, "stat lstat fstat newfstatat"},
+    {on_make_folder, "mkdir mkdirat"},
+    {on_change_entry, "unlink unlinkat rename renameat renameat2"},
+    {on_touch, "utimensat fchmod ftruncate pwritev"},
     {on_statfs, "statfs fstatfs"},
     {on_sync, "fsync fdatasync"},
     {on_lock, "flock fcntl"},
@@ -88,11 +91,10 @@ constexpr CallFamily kCallTable[] = {
      "inotify_init inotify_init1 inotify_add_watch inotify_rm_watch"},
     // Files.
     {safe,
-     "creat lseek pread64 preadv pwritev truncate ftruncate fallocate fadvise64 readahead sync syncfs sync_file_range "
-     "access faccessat faccessat2 getdents getdents64 getcwd chdir fchdir mkdir mkdirat rmdir mknod mknodat rename "
-     "renameat renameat2 link linkat unlink unlinkat symlink symlinkat readlink readlinkat chmod fchmod fchmodat chown "
-     "fchown lchown fchownat umask utime utimes utimensat futimesat getxattr lgetxattr fgetxattr setxattr lsetxattr "
-     "fsetxattr listxattr llistxattr flistxattr removexattr lremovexattr fremovexattr"},
+     "creat lseek pread64 preadv truncate fallocate fadvise64 readahead sync syncfs sync_file_range access faccessat "
+     "faccessat2 getdents getdents64 getcwd chdir fchdir rmdir mknod mknodat link linkat symlink symlinkat readlink "
+     "readlinkat chmod fchmodat chown fchown lchown fchownat umask utime utimes futimesat getxattr lgetxattr fgetxattr "
+     "setxattr lsetxattr fsetxattr listxattr llistxattr flistxattr removexattr lremovexattr fremovexattr"},
     // The process's own attributes.
     {safe,
      "getpid getppid gettid getpgrp getpgid setpgid getsid setsid getuid geteuid getgid getegid getresuid getresgid "

@@ -20,6 +20,7 @@ constexpr size_t kInitialWindow = 10 * 1448;
 constexpr Duration kFirstBackoff = 200_ms;
 constexpr Duration kLongestBackoff = 120_s;
 constexpr Duration kRetransmissionLimit = 924'600_ms;  // tcp_retries2 = 15
+constexpr Duration kOrphanLimit = 102'200_ms;          // 8 retries, once the program has closed the socket
 
 std::string endpoint_text(Endpoint endpoint) {
   return fmt::format("{}:{}", ::inet_ntoa({htonl(endpoint.address)}), endpoint.port);
@@ -189,7 +190,8 @@ void Tcp::retransmit(Socket& socket, Time since, Duration backoff) {
   const Time limit = since + (user_timeout(socket) != 0_s ? user_timeout(socket) : kRetransmissionLimit);
   timeline_.at(std::min(timeline_.now() + backoff, limit), [this, &socket, since, backoff, limit] {
     if (socket.state != State::kEstablished) return;
-    if (timeline_.now() >= limit) return close(socket, ETIMEDOUT);
+    if (timeline_.now() >= (socket.wire ? limit : std::min(limit, since + kOrphanLimit)))
+      return close(socket, ETIMEDOUT);
     if (!has_round_trip(socket)) return retransmit(socket, since, std::min(backoff * 2, kLongestBackoff));
     socket.retransmitting = false;
     socket.unacknowledged = 0;

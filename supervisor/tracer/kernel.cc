@@ -1,6 +1,7 @@
 // Process ids repeat between runs, because the PID namespace is new and only one thread runs at a time.
 #include "supervisor/tracer/kernel.h"
 
+#include <linux/futex.h>
 #include <sys/ptrace.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
@@ -51,6 +52,15 @@ void Kernel::end_thread(Thread& thread) {
   scheduler.remove(thread);
   std::erase(thread.process->threads, &thread);
   if (thread.clear_tid != 0) wake_futex(*thread.process, thread.clear_tid, INT_MAX);
+  wake_waiters_of_dead_owners();
+}
+
+/// Linux marks the robust mutexes of a thread that has ended, but does not know who waits for them here.
+void Kernel::wake_waiters_of_dead_owners() {
+  for (const auto& [pid, process] : processes)
+    for (const Thread* each : process->threads)
+      if (each->call.futex_shared && (each->get<uint32_t>(each->call.futex) & FUTEX_OWNER_DIED) != 0)
+        wake_futex(*process, each->call.futex, INT_MAX);
 }
 
 /// Linux reports the leader last.
@@ -82,6 +92,7 @@ void Kernel::end_process(Process& process, int status) {
       scheduler.wake(leader);
     }
   }
+  wake_waiters_of_dead_owners();
 }
 
 void Kernel::resume_vfork_parent(Process& process) {

@@ -37,6 +37,8 @@ struct SignalWire {
 };
 
 struct Kernel {
+  using FileDates = std::map<std::pair<dev_t, ino_t>, Time>;
+
   explicit Kernel(const Options& options);
 
   /// Without `process`, the thread is the leader of a new one.
@@ -75,13 +77,16 @@ struct Kernel {
   std::map<ino_t, Timer> timer_wires;
   std::map<ino_t, size_t> signal_wire_indices;
   std::vector<SignalWire> signal_wires;
-  std::map<std::pair<pid_t, int>, Timer> signal_timers;    ///< by process and id
-  std::map<std::pair<dev_t, ino_t>, Time> modified;        ///< the files that have changed during the run
+  std::map<std::pair<pid_t, int>, Timer> signal_timers;  ///< by process and id
+  FileDates modified;                                    ///< the files that have changed during the run
+  FileDates mode_changed;
   std::map<std::pair<dev_t, ino_t>, ino_t> stream_inodes;  ///< the numbers that programs see
   std::map<dev_t, dev_t> devices;                          ///< likewise
   timespec real_start{};
 
  private:
+  void wake_waiters_of_dead_owners();
+
   // Ended ones stay, because the timeline may refer to them.
   std::deque<Thread> threads_;
   std::deque<Process> all_processes_;

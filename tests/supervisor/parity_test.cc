@@ -347,6 +347,60 @@ void probe_files() {
   NOTE(status_of(rival));
 }
 
+void probe_file_dates() {
+  std::string folder = "/dev/shm/dates-XXXXXX";
+  NOTE(::chdir(::mkdtemp(folder.data())));
+  const auto advances = [](const char* path, long number, auto... arguments) {
+    const auto later = [](timespec a, timespec b) {
+      return std::tie(a.tv_sec, a.tv_nsec) > std::tie(b.tv_sec, b.tv_nsec);
+    };
+    struct stat before {};
+    struct stat after {};
+    ::stat(path, &before);
+    sleep_for(30_ms);
+    NOTE(::syscall(number, arguments...) >= 0);
+    ::stat(path, &after);
+    NOTE(later(after.st_mtim, before.st_mtim));
+    NOTE(later(after.st_ctim, before.st_ctim));
+  };
+  advances(".", SYS_mkdir, "a", 0700);
+  advances("a", SYS_mkdirat, AT_FDCWD, "a/b", 0700);
+  advances("a", SYS_utimensat, AT_FDCWD, "a", nullptr, 0);
+  advances("a", SYS_open, "a/file", O_CREAT, 0600);
+  advances(".", SYS_rename, "a/file", "c");
+  advances("a", SYS_renameat, AT_FDCWD, "c", AT_FDCWD, "a/d");
+  advances("a", SYS_renameat2, AT_FDCWD, "a/d", AT_FDCWD, "file", 0);
+  const int file = ::open("file", O_WRONLY);
+  const iovec data{folder.data(), 1};
+  advances("file", SYS_fchmod, file, 0644);
+  advances("file", SYS_pwritev, file, &data, 1L, 0L, 0L);
+  advances("file", SYS_ftruncate, file, 0L);
+  advances(".", SYS_unlink, "file");
+  advances("a", SYS_unlinkat, AT_FDCWD, "a/b", AT_REMOVEDIR);
+  NOTE(::rmdir("a"));
+  NOTE(::rmdir(folder.c_str()));
+}
+
+void probe_robust_mutex() {
+  auto* const mutex = static_cast<pthread_mutex_t*>(
+      ::mmap(nullptr, sizeof(pthread_mutex_t), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0));
+  pthread_mutexattr_t kind{};
+  ::pthread_mutexattr_setpshared(&kind, PTHREAD_PROCESS_SHARED);
+  ::pthread_mutexattr_setrobust(&kind, PTHREAD_MUTEX_ROBUST);
+  ::pthread_mutex_init(mutex, &kind);
+  std::array<int, 2> locked{};
+  NOTE(::pipe(locked.data()));
+  spawn([&] {
+    ::pthread_mutex_lock(mutex);
+    ::close(locked[1]);
+    sleep_for(20_ms);
+    ::raise(SIGKILL);
+  });
+  ::close(locked[1]);
+  read_some(locked[0]);
+  NOTE(::pthread_mutex_lock(mutex));
+}
+
 void probe_machine() {
   std::array<uint64_t, 2> random{};
   NOTE(::syscall(SYS_getrandom, random.data(), sizeof random, 0));
@@ -366,9 +420,9 @@ void probe_machine() {
 
 TEST_F(Supervised, every_emulated_call_behaves_as_on_the_real_kernel) {
   std::set<std::string> seen;
-  for (const auto probe :
-       {probe_futexes, probe_polling, probe_large_transfers, probe_messages, probe_connecting, probe_closing,
-        probe_clocks, probe_timers, probe_interruption, probe_signals, probe_processes, probe_files, probe_machine}) {
+  for (const auto probe : {probe_futexes, probe_polling, probe_large_transfers, probe_messages, probe_connecting,
+                           probe_closing, probe_clocks, probe_timers, probe_interruption, probe_signals,
+                           probe_processes, probe_files, probe_file_dates, probe_robust_mutex, probe_machine}) {
     const std::string real = on_real_kernel(probe).notes;
     ASSERT_EQ(real.find("crashed"), std::string::npos) << real;
     for (uint64_t seed = 1; seed <= 3; ++seed) {

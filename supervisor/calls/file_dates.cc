@@ -1,0 +1,94 @@
+// The kernel stamps files with the real time, so the supervisor keeps the virtual time of each change beside it.
+#include <fcntl.h>
+#include <sys/syscall.h>
+
+#include <climits>
+#include <filesystem>
+
+#include "supervisor/calls/handlers.h"
+
+namespace wavetank::supervisor {
+namespace {
+
+bool was_during_run(const Kernel& kernel, const timespec& time) {
+  if (std::pair(time.tv_sec, time.tv_nsec) < std::pair(kernel.real_start.tv_sec, kernel.real_start.tv_nsec))
+    return false;
+  timespec now{};
+  ::syscall(SYS_clock_gettime, CLOCK_REALTIME, &now);  // the vDSO would execute rdtsc
+  return time.tv_sec <= now.tv_sec;
+}
+
+timespec date_of(const Kernel& kernel, Time time) {
+  const Duration date = time - Time{} + kernel.clock.base_of(CLOCK_REALTIME);
+  return {date / 1_s, date.ns % (1_s).ns};
+}
+
+/// The path by which the supervisor reaches what the thread names. Without a name, it is the descriptor's own file.
+std::filesystem::path path_for(const Call& call, int descriptor, uint64_t name) {
+  const std::filesystem::path start = descriptor == AT_FDCWD
+                                          ? fmt::format("/proc/{}/cwd", call.thread.tid)
+                                          : fmt::format("/proc/{}/fd/{}", call.thread.tid, descriptor);
+  return name == 0 ? start : start / call.thread.read(name, PATH_MAX).c_str();
+}
+
+void stamp(const Call& call, const std::filesystem::path& path, Kernel::FileDates& dates) {
+  if (struct stat status{}; ::stat(path.c_str(), &status) == 0) dates[{status.st_dev, status.st_ino}] = call.now();
+}
+
+}  // namespace
+
+void note_creation(const Call& call, int folder, uint64_t name) {
+  const std::filesystem::path path = path_for(call, folder, name);
+  if (::access(path.c_str(), F_OK) == 0 || call.perform() < 0) return;
+  stamp(call, path, call.kernel.modified);
+  stamp(call, path.parent_path(), call.kernel.modified);
+}
+
+Next on_make_folder(const Call& call) {
+  const bool relative = call.number == SYS_mkdirat;
+  note_creation(call, relative ? call.integer(0) : AT_FDCWD, call.args[relative ? 1 : 0]);
+  return Next::kResume;
+}
+
+Next on_change_entry(const Call& call) {
+  if (call.perform() != 0) return Next::kResume;
+  const bool relative = call.number != SYS_unlink && call.number != SYS_rename;
+  const size_t names = call.number == SYS_unlink || call.number == SYS_unlinkat ? 1 : 2;
+  for (size_t i = 0; i < names; ++i)
+    stamp(call,
+          path_for(call, relative ? call.integer(2 * i) : AT_FDCWD, call.args[relative ? 2 * i + 1 : i]).parent_path(),
+          call.kernel.modified);
+  return Next::kResume;
+}
+
+Next on_touch(const Call& call) {
+  stamp(call, path_for(call, call.integer(0), call.number == SYS_utimensat ? call.args[1] : 0),
+        call.number == SYS_fchmod ? call.kernel.mode_changed : call.kernel.modified);
+  return Next::kResume;
+}
+
+/// A folder that the run has not changed has a fixed date, because processes outside the run change some folders.
+Next on_stat(const Call& call) {
+  Kernel& kernel = call.kernel;
+  if (call.perform() != 0) return Next::kResume;
+  const uint64_t address = call.args[call.number == SYS_newfstatat ? 2 : 1];
+  auto status = call.thread.get<struct stat>(address);
+  const std::pair file(status.st_dev, status.st_ino);
+  if (!S_ISREG(status.st_mode) && !(S_ISDIR(status.st_mode) && kernel.modified.contains(file)))
+    status.st_mtim = date_of(kernel, Time{});
+  else if (was_during_run(kernel, status.st_mtim))
+    status.st_mtim = date_of(kernel, kernel.modified.try_emplace(file, call.now()).first->second);
+  status.st_atim = status.st_ctim = status.st_mtim;
+  if (const auto changed = kernel.mode_changed.find(file); changed != kernel.mode_changed.end())
+    status.st_ctim =
+        date_of(kernel, std::max(changed->second, kernel.modified.contains(file) ? kernel.modified.at(file) : Time{}));
+  if (!call.process().is_harness) {
+    status.st_dev = kernel.devices.try_emplace(status.st_dev, kernel.devices.size() + 1).first->second;
+    if (S_ISSOCK(status.st_mode) || S_ISFIFO(status.st_mode))
+      status.st_ino = kernel.stream_inodes.try_emplace(file, kernel.stream_inodes.size() + 1).first->second;
+  }
+  call.thread.put(address, status);
+  return Next::kResume;
+}
+
+}  // namespace wavetank::supervisor
