@@ -74,10 +74,13 @@ void measure_times(const scenarios::Scenario& scenario, const TimedRun& timing, 
   add_charts(timing, run);
 }
 
-void check_time_limits(const scenarios::Scenario& scenario, scenarios::RunResult& run) {
+void check_time_limits(const scenarios::Scenario& scenario, scenarios::RunResult& run, Duration slack = 0_s) {
   const scenarios::ReviewExtension* const review = scenarios::review_extension_of(scenario);
   CHECK(review != nullptr, "the system of a real run must state its limits");
-  const scenarios::SystemExpectations expect = review->expectations();
+  scenarios::SystemExpectations expect = review->expectations();
+  for (std::optional<Duration>* limit :
+       {&expect.output_gap, &expect.latency.p50, &expect.latency.p99, &expect.latency.max})
+    if (*limit) **limit += slack;
   const pipeline::ConsumerEvidence consumer{
       run.consumer.value_or(faults::ConsumerView{}), {}, expect.output_gap, expect.latency};
   std::vector<NamedInvariant> limits;
@@ -111,19 +114,43 @@ void doubt_recovery_time(Finding& finding, scenarios::RunResult& run) {
   finding.waivers = {"the run does not show the usual delay of its results"};
 }
 
+/// The limits on times that the run breaks by more than the supervisor's drawn stalls can explain.
+std::vector<std::string> clearly_broken_limits(scenarios::Scenario scenario, const Record& record,
+                                               const scenarios::RunResult& run) {
+  constexpr Duration kDrawnStalls = 1_s;
+  for (std::optional<Duration>* limit : {&scenario.expect.recovery_time.max, &scenario.expect.recovery_time.calm})
+    if (*limit) **limit += kDrawnStalls;
+  scenarios::RunResult lenient;
+  lenient.consumer = run.consumer;
+  check_time_limits(scenario, lenient, kDrawnStalls);
+  lenient.findings.push_back(check_real_recoveries(scenario, record, run));
+  std::vector<std::string> broken;
+  for (const Finding& finding : lenient.findings)
+    if (finding.verdict == Verdict::kViolated) broken.push_back(finding.invariant);
+  return broken;
+}
+
 /// Computing takes almost no virtual time, so a run in it can break a limit on a time, but meets none.
-void note_virtual_time(const scenarios::Scenario& scenario, const std::string& digest, scenarios::RunResult& run) {
+void note_virtual_time(const scenarios::Scenario& scenario, const Record& record, scenarios::RunResult& run) {
   run.real->deterministic = true;
-  std::sscanf(digest.c_str(), "%16" SCNx64 "%16" SCNx64, &run.digest.high, &run.digest.low);
+  std::sscanf(record.header.digest.c_str(), "%16" SCNx64 "%16" SCNx64, &run.digest.high, &run.digest.low);
   run.caveats.emplace_back(
       "This run was in virtual time. Timeouts and back-offs are true, but start-up, restore and catch-up are too "
       "short.");
+  const std::vector<std::string> broken = clearly_broken_limits(scenario, record, run);
+  const faults::RecoveryLimits& recovery = scenario.expect.recovery_time;
   for (Finding& finding : run.findings) {
     const bool limited = finding.invariant == "output-gap" || finding.invariant == "latency" ||
-                         (finding.invariant == "recovery-time" && scenario.expect.recovery_time.max);
-    if (!limited || finding.verdict != Verdict::kHolds) continue;
-    finding.verdict = Verdict::kWaived;
-    finding.waivers = {"virtual time cannot show that a limit on a time is met; check it without --deterministic"};
+                         (finding.invariant == "recovery-time" && (recovery.max || recovery.calm));
+    const bool narrow = finding.verdict == Verdict::kViolated && std::ranges::count(broken, finding.invariant) == 0;
+    if (!limited || (finding.verdict != Verdict::kHolds && !narrow)) continue;
+    finding = {.invariant = finding.invariant,
+               .sentence = finding.sentence,
+               .verdict = Verdict::kWaived,
+               .summary = finding.summary,
+               .waivers = {fmt::format(
+                   "virtual time cannot show that a limit on a time is {}; check it without --deterministic",
+                   narrow ? "missed by less than a second" : "met")}};
   }
 }
 
@@ -243,7 +270,7 @@ scenarios::RunResult judge(const OutputJudge& experiment, const Record& record) 
   else if (obstacle)
     run.trouble =
         fmt::format("The application did not catch up: {}.\n{}", obstacle->text, record.log_tail(obstacle->node));
-  if (!header.digest.empty()) note_virtual_time(scenario, header.digest, run);
+  if (!header.digest.empty()) note_virtual_time(scenario, record, run);
   run.outcome = scenarios::outcome_of(run.findings);
   return run;
 }

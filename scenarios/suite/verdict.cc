@@ -341,9 +341,10 @@ ScenarioResult judge(const ScenarioResult& asked, const Runs& runs, bool complet
   result.recovery = sample.statistics();
   result.limits = judge_limits(asked.limits, sample, runs);
   for (LimitVerdict& limit : result.limits)
-    if (limit.verdict == LimitVerdict::Kind::kHolds && runs.front()->real && runs.front()->real->deterministic) {
+    if (limit.verdict != LimitVerdict::Kind::kNotJudged && !runs.empty() && runs.front()->real &&
+        runs.front()->real->deterministic) {
       limit.verdict = LimitVerdict::Kind::kInconclusive;
-      limit.summary = "cannot be shown as met in virtual time";
+      limit.summary = "cannot be judged in virtual time";
     }
   result.failed_over_suite = give_reasons(result, runs, complete);
   for (std::string& failure : phase_failures(runs)) {

@@ -68,6 +68,15 @@ class RecordTest(unittest.TestCase):
         self.assertEqual(run["findings"]["recovery-time"]["verdict"], "violated")
         self.assertGreater(run["episodes"][0]["total_ns"], run["consumer"]["longest_gap"]["length_ns"])
 
+    def test_virtual_time_meets_no_limit_and_breaks_one_only_by_more_than_its_own_stalls(self):
+        took_ms = self.judged(0, "early-stall")["episodes"][0]["total_ns"] // 10**6
+        for limit, code, verdict in ((f"max: {took_ms - 2000}ms", 1, "violated"), ("calm: 1h", 6, "waived"),
+                                     (f"max: {took_ms - 500}ms", 6, "waived"), ("max: 1h", 6, "waived")):
+            entries = entries_of("early-stall")
+            entries[0]["header"]["scenario"] += f"  recovery_time: {{{limit}}}\n"
+            entries[0]["header"]["digest"] = "1" * 32
+            self.assertEqual(self.judged(code, entries)["findings"]["recovery-time"]["verdict"], verdict, limit)
+
     def test_without_a_reference_such_a_stall_meets_no_limit_on_recovery_time(self):
         entries = entries_of("duplicated")
         entries[0]["header"]["scenario"] += "  recovery_time: {max: 60s}\n"
