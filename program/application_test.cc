@@ -5,9 +5,11 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <numeric>
 
 #include "env/escape.h"
 #include "program/real_search.h"
+#include "real/run/virtual_time.h"
 #include "real/search/enough_input.h"
 #include "scenarios/suite/retrial.h"
 #include "scenarios/suite/verdict.h"
@@ -201,6 +203,26 @@ class ApplicationTest {
   real::FaultFreeRecords records_;
 };
 
+/// The recorded seed comes first. After a change of the program, that seed is another run, and its pass proves little.
+Request with_mode_of(const scenarios::Scenario& scenario, Request request) {
+  constexpr size_t kSeedsOfReproducer = 20;
+  if (scenario.reproduces.mode.empty()) return request;
+  if (const Result<void> possible = request.real.isolated
+                                        ? real::check_virtual_time()
+                                        : make_error(ErrorCode::kInvalid, "virtual time needs isolation");
+      !possible) {
+    tell(fmt::format("warning: {} runs in wall time, where its failure may not repeat: {}", scenario.path,
+                     possible.error().message));
+    return request;
+  }
+  request.real.deterministic = true;
+  if (request.seeds_given) return request;
+  request.seeds.resize(request.command == Command::kReplay ? 1 : kSeedsOfReproducer);
+  std::iota(request.seeds.begin(), request.seeds.end(), scenario.reproduces.seed);
+  request.max_fail = std::max<uint64_t>(request.max_fail, 1);
+  return request;
+}
+
 }  // namespace
 
 int test_scenarios(const Request& request, const std::vector<scenarios::Scenario>& scenarios, RealRuns& runs,
@@ -211,11 +233,13 @@ int test_scenarios(const Request& request, const std::vector<scenarios::Scenario
   for (const scenarios::Scenario& scenario : scenarios) {
     const bool application = real::application_of(scenario) != nullptr;
     by_reference |= application;
+    const Request own = with_mode_of(scenario, request);
+    runs.use_virtual_time(own.real.deterministic);
     runs.use_learning({});
     Result<scenarios::SuiteResult> part =
         application || request.real.testing
-            ? ApplicationTest(request, scenario, runs).run(keep, remark)
-            : runs.run({.scenarios = {scenario}, .seeds = request.seeds, .max_fail = request.max_fail});
+            ? ApplicationTest(own, scenario, runs).run(keep, remark)
+            : runs.run({.scenarios = {scenario}, .seeds = own.seeds, .max_fail = own.max_fail});
     if (!part) return real_failure(part.error());
     whole = whole ? scenarios::joined(std::move(*whole), std::move(*part)) : std::move(*part);
     if (const int code = scenarios::exit_code(*whole); code == kInterrupted || code == kUsageError) break;

@@ -150,21 +150,6 @@ Result<scenarios::SuiteResult> judge_stored(const std::string& path, const real:
   return suite;
 }
 
-/// The recorded seed comes first. After a change of the program, that seed is another run, and its pass proves little.
-void follow_exact_reproducer(const Request& asked, const Plan& plan, Request& request) {
-  constexpr uint64_t kSeedsOfReproducer = 5;
-  if (std::ranges::any_of(plan.scenarios, [](const scenarios::Scenario& each) { return each.reproduces.mode.empty(); }))
-    return;
-  request.real.deterministic = true;
-  if (asked.seeds_given) return;
-  request.seeds.clear();
-  for (uint64_t offset = 0; offset < kSeedsOfReproducer; ++offset)
-    for (const scenarios::Scenario& each : plan.scenarios)
-      if (std::ranges::count(request.seeds, each.reproduces.seed + offset) == 0)
-        request.seeds.push_back(each.reproduces.seed + offset);
-  request.max_fail = std::max<uint64_t>(request.max_fail, 1);
-}
-
 }  // namespace
 
 void add_real_options(CLI::App& command, Request& request, std::vector<CLI::Option*>& options) {
@@ -239,7 +224,10 @@ int run_on_real_processes(const Request& asked) {
   }
   const Plan plan = make_plan(request);
   if (plan.exit_code != kHeld) return plan.exit_code;
-  follow_exact_reproducer(asked, plan, request);
+  request.seeds_given = asked.seeds_given;
+  const bool exact = std::ranges::any_of(plan.scenarios,
+                                         [](const scenarios::Scenario& each) { return !each.reproduces.mode.empty(); });
+  request.real.deterministic |= exact && request.check_determinism > Probability::never();
   if (request.command == Command::kReplay) {
     if (request.replay.step || plan.scenarios.front().faults.faults.empty())
       return real_failure({ErrorCode::kInvalid,
@@ -263,7 +251,8 @@ int run_on_real_processes(const Request& asked) {
   }
   const auto runs = RealRuns::open(request, plan.settings);
   if (!runs) return runs.error();
-  if (application || request.real.testing) return test_scenarios(request, plan.scenarios, **runs);
+  if (application || request.real.testing || (exact && !sweep && copy.empty()))
+    return test_scenarios(request, plan.scenarios, **runs);
   return sweep ? sweep_real(request, plan.scenarios.front(), **runs) : run_plan(request, plan, **runs);
 }
 

@@ -107,6 +107,8 @@ std::unique_ptr<real::Experiment> experiment_of(const scenarios::Scenario& scena
 scenarios::ScenarioResult asked_of_real(const scenarios::Scenario& scenario) {
   scenarios::ScenarioResult asked = scenarios::asked_of(scenario);
   real::ask_of_real_runs(asked);
+  if (scenario.expect.recovery_time.calm && !scenario.expect.recovery_time.max && !scenario.faults.faults.empty())
+    asked.required_invariants.emplace_back("recovery-time");
   if (real::application_of(scenario) != nullptr)
     asked.text = scenarios::without_env_values(
         scenarios::write_scenario(scenario, std::filesystem::absolute(scenario.path).parent_path()));
@@ -160,18 +162,21 @@ tl::expected<std::unique_ptr<RealRuns>, int> RealRuns::open(const Request& reque
   options.stop = watch_for_interruption();
   options.keep = request.real.keep;
   options.isolated = request.real.isolated;
-  options.deterministic = request.real.deterministic;
-  if (options.deterministic) {
-    options.platform = real::in_virtual_time;
-    real::RealOptions telling = options;
-    telling.progress = [](const std::string& line) { fmt::print(stderr, "{}\n", line); };
-    options.kafka.prepared = real::prepare_for_virtual_time(telling);
-  }
+  options.whole_logs = request.command == Command::kReplay;
+  runs->use_virtual_time(request.real.deterministic);
   if (!request.real.isolated)
     fmt::print(
         stderr,
         "warning: the application is not isolated. It can reach this machine's network and whatever listens there.\n");
   return runs;
+}
+
+void RealRuns::use_virtual_time(bool wanted) {
+  if (std::exchange(options_.deterministic, wanted) == wanted) return;
+  options_.platform = wanted ? real::in_virtual_time : real::on_host;
+  real::RealOptions telling = options_;
+  telling.progress = [](const std::string& line) { fmt::print(stderr, "{}\n", line); };
+  options_.kafka.prepared = wanted ? real::prepare_for_virtual_time(telling) : "";
 }
 
 void RealRuns::use_learning(real::Learning learning) {
@@ -219,11 +224,13 @@ scenarios::RunResult RealRuns::run_one(const scenarios::Scenario& scenario, uint
   if (request_.check_determinism > Probability::never() && result.real && result.real->exact)
     real::check_exactness(*experiment, options, outcome.trace, result);
   if (const scenarios::Reproduction& kept = scenario.reproduces;
-      outcome.record && !kept.mode.empty() && kept.seed == seed)
+      outcome.record && options.deterministic && !kept.mode.empty() && kept.seed == seed)
     result.caveats.emplace_back(kept.digest == outcome.trace.digest
                                     ? "This is exactly the run that the reproducer recorded."
                                     : "This is not the run that the reproducer recorded: a program, a file, the "
                                       "environment or the machine differs.");
+  if (replays && !batch.preparatory && scenario.reproduces.mode.empty())
+    result.caveats.emplace_back("The file records no exact run, so this is a new run of its faults in virtual time.");
   if (outcome.record && (batch.preparatory || replays || !request_.real.calibrate.empty() ||
                          scenarios::is_failure(result, scenario.expect.violated)))
     if (const Result<void> written = spool_.add(spool_key(result), *outcome.record); !written)

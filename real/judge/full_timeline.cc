@@ -43,13 +43,8 @@ std::string full_timeline(const Record& record, Time until) {
   const Activity activity = Activity::replay(record);
   for (const Activity::Note& note : activity.notes()) add(note.at, name(note.node), note.text);
   std::string text;
-  for (const scenarios::ProcessLog& log : record.logs) {
-    if (log.omitted > 0)
-      text += escape::terminal(fmt::format("The first {} lines of {} are left out; `test --keep` saves the whole log.",
-                                           log.omitted, log.node)) +
-              "\n";
+  for (const scenarios::ProcessLog& log : record.logs)
     for (const scenarios::LogLine& line : log.lines) add(Time{} + line.at, log.node, "| " + line.text);
-  }
   for (const auto& [at, entry] : entries)
     text += fmt::format("{:11.6f} s  {}\n", static_cast<double>(at.ns) / 1e9, escape::terminal(entry));
   return text;

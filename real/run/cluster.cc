@@ -48,7 +48,8 @@ void ProcessCluster::add_process(const NodePlace& node, Command command, std::ve
   Node& own = nodes_.emplace_back();
   if (command.arguments.empty()) return;
   const auto printed = [this, id = node.id](std::string_view bytes) {
-    for (const std::string& line : nodes_[id].log.add(bytes, world_.loop.now())) watcher_.logged(id, now(), line);
+    for (const std::string& line : nodes_[id].log.add(bytes, world_.loop.now(), whole_logs_))
+      watcher_.logged(id, now(), line);
   };
   const auto exited = [this, id = node.id](const ProcessEnding& ending) { note_exit(id, ending); };
   own.process = world_.processes.create(node, {std::move(command), std::move(variables), printed, exited});

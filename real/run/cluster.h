@@ -58,6 +58,7 @@ class ProcessCluster final : public Cluster, private RelayRules {
   void annotate(NodeId node, const std::string& text) const;
   /// The logs of all processes, with times since time 0.
   std::vector<scenarios::ProcessLog> logs() const;
+  void keep_whole_logs() { whole_logs_ = true; }
   bool is_cut(NodeId from, NodeId to) const;
   /// Starts the process of a node that is up and has none.
   void launch(NodeId node);
@@ -170,6 +171,7 @@ class ProcessCluster final : public Cluster, private RelayRules {
   std::vector<Observer*> observers_;
   std::vector<Observer*> effect_observers_;
   std::multimap<Time, std::pair<Observer*, uint64_t>> calls_;
+  bool whole_logs_ = false;
   Time origin_;  // time 0, by the loop's clock
 };
 

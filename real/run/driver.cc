@@ -42,6 +42,7 @@ class Driver {
         deployment_(experiment, seed, options, world),
         plan_(faults::expand(experiment.scenario().faults, setup_.roster, input_.duration(),
                              Random(seed).child("faults"))) {
+    if (options.whole_logs) site_.cluster.keep_whole_logs();
     site_.tasks.emplace_back([this] { serve(); });
   }
 

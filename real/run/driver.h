@@ -25,6 +25,7 @@ struct RealOptions {
   bool combinations = true;    ///< false: a search ends after the standard set
   bool deterministic = false;  ///< the platform runs in virtual time
   bool keep_steps = false;     ///< so that a replay can name the first step that differs
+  bool whole_logs = false;     ///< in the record, in place of their last lines
 };
 
 /// Abandons the run if it cannot start, or if the application fails before any fault.

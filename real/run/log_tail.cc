@@ -13,7 +13,7 @@ constexpr size_t kLongestLogLine = 1000;
 
 }  // namespace
 
-std::vector<std::string> LogTail::add(std::string_view bytes, Time now) {
+std::vector<std::string> LogTail::add(std::string_view bytes, Time now, bool keep_all) {
   std::vector<std::string> added;
   for (const char c : bytes) {
     if (c == '\n')
@@ -22,7 +22,7 @@ std::vector<std::string> LogTail::add(std::string_view bytes, Time now) {
       unfinished_line_ += c == '\t' ? ' ' : c;
   }
   for (const std::string& line : added) lines_.push_back({now - Time{}, line});
-  for (; lines_.size() > kKeptLogLines; ++omitted_) lines_.pop_front();
+  for (; !keep_all && lines_.size() > kKeptLogLines; ++omitted_) lines_.pop_front();
   return added;
 }
 

@@ -13,7 +13,7 @@ namespace wavetank::real {
 class LogTail {
  public:
   /// Returns the lines that `bytes` complete.
-  std::vector<std::string> add(std::string_view bytes, Time now);
+  std::vector<std::string> add(std::string_view bytes, Time now, bool keep_all = false);
   /// With times since `origin`.
   scenarios::ProcessLog log(const std::string& node, Time origin) const;
 

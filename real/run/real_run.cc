@@ -3,6 +3,8 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "real/judge/judge.h"
 #include "real/record/file.h"
 #include "real/record/secrets.h"
@@ -45,7 +47,9 @@ void check_exactness(const Experiment& experiment, RealOptions options, const su
   options.progress = RealOptions().progress;
   options.keep.clear();
   const RealOutcome again = run_real(experiment, run.seed, options);
-  run.real->exact = again.result.digest == run.digest && again.result.outcome == run.outcome;
+  run.real->exact =
+      again.result.digest == run.digest && again.result.outcome == run.outcome &&
+      std::ranges::equal(again.result.findings, run.findings, {}, &Finding::violations, &Finding::violations);
   if (run.real->exact) return;
   const std::string difference = trace.steps.empty() ? "" : supervisor::first_difference(trace, again.trace);
   const std::string text = fmt::format(

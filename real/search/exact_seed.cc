@@ -73,6 +73,10 @@ void give_exact_seed(FoundFailure& failure, const SearchSettings& settings) {
   const std::unique_ptr<Experiment> experiment = settings.experiment_of(failure.scenario);
   if (failure.run.real && failure.run.real->deterministic)
     return check_exactness(*experiment, options, {}, failure.run);
+  if (options.deterministic)
+    failure.run.caveats.emplace_back(
+        "This run with several faults was in virtual time. It was not replayed, so it is not exact, and its times are "
+        "too short.");
   const Duration time = std::min(kLongestSeedSearch, settings.deadline - scenarios::wall_clock());
   if (time < kShortestSeedSearch || !options.isolated || options.kafka.java.empty() || !check_virtual_time()) return;
   settings.tell(

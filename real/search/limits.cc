@@ -38,6 +38,8 @@ std::vector<std::string> limits_of(const SearchSubject& subject, const RealOptio
   if (const ApplicationSpec* const spec = application_of(subject.scenario);
       spec != nullptr && !std::ranges::all_of(spec->inputs, &InputSpec::is_topic))
     limits.emplace_back("No failed request was sent again, so duplicates from a caller's retry were not tested.");
+  if (options.deterministic)
+    limits.emplace_back("Virtual time hides data races, and timeouts that slow computing would cause.");
   if (!options.isolated) limits.emplace_back("Without isolation, no worker was cut off or replaced.");
   if (options.strict.ordered.empty())
     limits.emplace_back(

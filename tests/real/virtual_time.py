@@ -142,7 +142,8 @@ def replays(results: dict) -> int:
 
 
 def digests(case: Case) -> tuple[bool, str]:
-    command = ("test", case.scenario, "--deterministic", "--set", KILL)
+    command = ("test", case.scenario, "--deterministic", "--set", KILL,
+               "--set", "inputs.orders.records=60", "--set", "inputs.orders.rate=10/s")
     results = case.wavetank("kill", *command, "--check-determinism", "100%")
     run = faulty_runs(results)[0]
     if not run["real"]["exact"]:
