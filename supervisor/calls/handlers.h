@@ -32,7 +32,8 @@ Handler on_clock, on_alarm, on_interval_timer, on_timer_create, on_timer, on_tim
 Next read_timer(const Call& call, const OpenFile& file);
 
 // processes.cc
-Handler on_kill, on_suspend, on_signal_wait, on_signalfd, on_wait_for_child, on_set_tid_address, on_exit_thread;
+Handler on_execute, on_kill, on_suspend, on_signal_wait, on_signalfd, on_wait_for_child, on_set_tid_address,
+    on_exit_thread;
 Next read_signal(const Call& call, const OpenFile& file);
 
 // files.cc

@@ -29,6 +29,15 @@ void update_signal_wire(const Call& call, const OpenFile& file, const SignalWire
 
 }  // namespace
 
+/// ldd(1), which RocksDB runs, tries the 32-bit loaders first. They fail as on a kernel without 32-bit support.
+Next on_execute(const Call& call) {
+  std::string path = call.thread.read(call.args[0], 64);
+  path.erase(std::min(path.find('\0'), path.size()));
+  if (path.ends_with("/ld-linux.so.2") || path.ends_with("/ld-linux-x32.so.2")) return call.answer(-ENOEXEC);
+  call.kernel.scheduler.note_io();
+  return Next::kResume;
+}
+
 /// SIGSTOP only keeps the process from being scheduled, so its parent is not notified.
 Next on_kill(const Call& call) {
   const bool in_group = call.number == SYS_tgkill || call.number == SYS_rt_tgsigqueueinfo;

@@ -77,7 +77,8 @@ constexpr CallFamily kCallTable[] = {
     {on_getcpu, "getcpu"},
     {on_affinity, "sched_getaffinity sched_setaffinity"},
     {on_sysinfo, "sysinfo"},
-    {followed, "clone fork vfork execve execveat exit_group close shutdown"},
+    {on_execute, "execve"},
+    {followed, "clone fork vfork execveat exit_group close shutdown"},
     {absent,
      "rseq clone3 statx openat2 io_uring_setup io_setup pidfd_open pidfd_send_signal splice copy_file_range preadv2 "
      "pwritev2 recvmmsg futex_waitv perf_event_open userfaultfd get_mempolicy set_mempolicy mbind"},

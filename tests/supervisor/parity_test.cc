@@ -307,6 +307,7 @@ void probe_processes() {
   }
   NOTE(::wait(nullptr));
   NOTE(std::system("sleep 0.01 | cat; exit 3"));
+  NOTE(std::system("ldd /bin/sh | grep -q libc"));
   NOTE(status_of(spawn([] { std::thread([] { ::execl("/bin/sh", "sh", "-c", "exit 4", nullptr); }).join(); })));
   NOTE(status_of(spawn([] {
     std::thread([] { sleep_for(10_ms), note("outlived its leader", 1); }).detach();
