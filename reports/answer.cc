@@ -59,7 +59,11 @@ std::vector<std::string> time_clauses(const RunResult& run, const ScenarioResult
 
 /// "" unless the run has checked it.
 std::string harmless_clause(const RunResult& run) {
-  if (run.real && !run.accounting && run.counts.late_records == 0 && has_verdict(run, "exactly-once", Verdict::kHolds))
+  const auto may_differ = [](const faults::Finding& each) {
+    return each.invariant == "at-least-once" && (each.verdict != Verdict::kHolds || each.doubled > 0);
+  };
+  if (run.real && !run.accounting && run.counts.late_records == 0 &&
+      has_verdict(run, "exactly-once", Verdict::kHolds) && std::ranges::none_of(run.findings, may_differ))
     return "no result was lost, duplicated or wrong";
   if (!run.accounting || run.accounting->pending > 0 || run.accounting->delivered == 0 ||
       !has_verdict(run, "convergence", Verdict::kHolds))
