@@ -53,7 +53,8 @@ std::string prepare_for_virtual_time(const RealOptions& options) {
     exercise_broker(world, setup, kafka);
     return Bytes();
   };
-  const bool ran = in_virtual_time({{.stop = options.stop}, setup.roster, kafka}, work).has_value();
+  const SandboxOptions sandbox{.stop = options.stop};
+  const bool ran = in_virtual_time({sandbox, setup.roster, kafka}, work).has_value();
   return ran && has_class_archive(kafka) ? kafka.prepared : "";
 }
 

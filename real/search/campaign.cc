@@ -368,7 +368,8 @@ Result<Bytes> in_campaign(const SearchContext& context, ClusterShape shape, uint
   const Result<std::string> folder =
       options.keep.empty() ? std::string() : create_new_folder(options.keep, made.scenario.name + "-search");
   if (!folder) return tl::unexpected(folder.error());
-  const WorldOrder order{.sandbox = {*folder, options.isolated, options.stop},
+  const SandboxOptions sandbox{*folder, options.isolated, options.stop};
+  const WorldOrder order{.sandbox = sandbox,
                          .roster = setup.roster,
                          .kafka = options.kafka,
                          .seed = seed,
