@@ -108,7 +108,7 @@ scenarios::ScenarioResult asked_of_real(const scenarios::Scenario& scenario) {
   scenarios::ScenarioResult asked = scenarios::asked_of(scenario);
   real::ask_of_real_runs(asked);
   if (scenario.expect.recovery_time.calm && !scenario.expect.recovery_time.max && !scenario.faults.faults.empty())
-    asked.required_invariants.emplace_back("recovery-time");
+    asked.invariants.push_back({.invariant = "recovery-time", .required = true});
   if (real::application_of(scenario) != nullptr)
     asked.text = scenarios::without_env_values(
         scenarios::write_scenario(scenario, std::filesystem::absolute(scenario.path).parent_path()));
