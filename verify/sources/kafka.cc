@@ -113,7 +113,9 @@ class Client {
 
   bool refused() const {
     const std::lock_guard lock(mutex_);
-    return last_error_.find("uthentication") != std::string::npos;
+    // librdkafka suggests missing authentication whenever a new connection is closed.
+    return last_error_.find("uthentication") != std::string::npos &&
+           last_error_.find("might require") == std::string::npos;
   }
 
   tl::unexpected<Error> failure(const std::string& what, std::string_view cause) const {
