@@ -56,6 +56,14 @@ uint64_t spool_key(const scenarios::RunResult& run) {
   return hash_name(fmt::format("{}\n{}\n{}", run.scenario, run.path, run.seed));
 }
 
+std::string relation_to(const scenarios::Reproduction& kept, const std::string& digest) {
+  if (kept.digest == digest) return "This is exactly the run that the reproducer recorded.";
+  return "This is not the run that the reproducer recorded: " +
+         (kept.build == build_identity()
+              ? "a program, a file, the environment or the machine differs."
+              : fmt::format("Wavetank {} made that one, and this is {}.", kept.build, build_identity()));
+}
+
 std::string real_options_text(const RealRequest& request) {
   return fmt::format("{}{}{}", request.kafka_home.empty() ? "" : " --kafka-home " + escape::shell(request.kafka_home),
                      request.isolated ? "" : " --no-isolation", request.deterministic ? " --deterministic" : "");
@@ -224,11 +232,11 @@ scenarios::RunResult RealRuns::run_one(const scenarios::Scenario& scenario, uint
   if (request_.check_determinism > Probability::never() && result.real && result.real->exact)
     real::check_exactness(*experiment, options, outcome.trace, result);
   if (const scenarios::Reproduction& kept = scenario.reproduces;
-      outcome.record && options.deterministic && !kept.mode.empty() && kept.seed == seed)
-    result.caveats.emplace_back(kept.digest == outcome.trace.digest
-                                    ? "This is exactly the run that the reproducer recorded."
-                                    : "This is not the run that the reproducer recorded: a program, a file, the "
-                                      "environment or the machine differs.");
+      outcome.record && options.deterministic && !kept.mode.empty() && kept.seed == seed) {
+    const std::string text = relation_to(kept, outcome.trace.digest);
+    options.progress(text);
+    result.caveats.insert(result.caveats.begin(), text);
+  }
   if (replays && !batch.preparatory && scenario.reproduces.mode.empty())
     result.caveats.emplace_back("The file records no exact run, so this is a new run of its faults in virtual time.");
   if (outcome.record && (batch.preparatory || replays || !request_.real.calibrate.empty() ||
