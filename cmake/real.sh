@@ -156,7 +156,7 @@ real_deterministic() {
     compile release "wavetank" wavetank || return 1
     for name in $(client_names); do build_client "$name" || return 1; done
     step "building the consumer with default timeouts" go build -C examples/clients/franz-go -buildvcs=false \
-      -o build/default-timeouts "$PWD/tests/real/default_timeouts.go" || return 1
+      -o build/default-timeouts ./default-timeouts || return 1
   fi
   "${measure[@]}"
 }

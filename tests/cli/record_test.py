@@ -69,10 +69,12 @@ class RecordTest(unittest.TestCase):
         self.assertGreater(run["episodes"][0]["total_ns"], run["consumer"]["longest_gap"]["length_ns"])
 
     def test_virtual_time_meets_no_limit_and_breaks_one_only_by_more_than_its_own_stalls(self):
-        took_ms = self.judged(0, "early-stall")["episodes"][0]["total_ns"] // 10**6
-        for limit, code, verdict in ((f"max: {took_ms - 2000}ms", 1, "violated"), ("calm: 1h", 6, "waived"),
-                                     (f"max: {took_ms - 500}ms", 6, "waived"), ("max: 1h", 6, "waived")):
-            entries = entries_of("early-stall")
+        took_ms = self.judged(1, "duplicated")["episodes"][0]["total_ns"] // 10**6
+        for name, limit, code, verdict in (("duplicated", f"max: {took_ms - 1100}ms", 1, "violated"),
+                                           ("duplicated", f"max: {took_ms - 500}ms", 1, "waived"),
+                                           ("duplicated", "max: 1h", 1, "waived"),
+                                           ("early-stall", "calm: 1h", 6, "waived")):
+            entries = entries_of(name)
             entries[0]["header"]["scenario"] += f"  recovery_time: {{{limit}}}\n"
             entries[0]["header"]["digest"] = "1" * 32
             self.assertEqual(self.judged(code, entries)["findings"]["recovery-time"]["verdict"], verdict, limit)

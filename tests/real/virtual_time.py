@@ -121,7 +121,7 @@ class Case:
         raise NotMeasured(f"no verdict; see {folder}/report.txt" if folder.exists() else "not run")
 
     def copy_job(self, step: str, settings: list[str], *options: str) -> dict:
-        settings = [f"real.directory={json.dumps(str(self.scenario.parent))}", *settings]
+        settings = [f"real.directory={self.scenario.parent}", *settings]
         results = self.wavetank(step, "run", ROOT / "tests/real/copy_job.yaml", "--real", *options,
                                 *(f"--set={each}" for each in settings))
         if results["status"] != 0:
@@ -142,8 +142,9 @@ def replays(results: dict) -> int:
 
 
 def digests(case: Case) -> tuple[bool, str]:
-    command = ("test", case.scenario, "--deterministic", "--set", KILL,
-               "--set", "inputs.orders.records=60", "--set", "inputs.orders.rate=10/s")
+    command = ("test", case.scenario, "--deterministic", "--set", KILL)
+    if case.scenario.parents[1].name == "clients":  # their input is sized for a search
+        command += ("--set", "inputs.orders.records=60", "--set", "inputs.orders.rate=10/s")
     results = case.wavetank("kill", *command, "--check-determinism", "100%")
     run = faulty_runs(results)[0]
     if not run["real"]["exact"]:

@@ -132,7 +132,8 @@ class WholeSearchTest(unittest.TestCase):
                              *(f"--set={each}" for each in settings))
 
     def test_the_search_finds_a_defect_in_each_program_and_names_its_hop(self):
-        for program, link, hop in (("checker", "--to", "orders and checked"), ("billing", "--from", "checked and copies")):
+        for program, link, hop in (("checker", "--to", "orders and checked"),
+                                   ("billing", "--from", "checked and copies")):
             command = f"programs.{program}.command=[copier, {link}, checked"
             run = self.pipeline(1, command + ", --commit-first]")["runs"][-1]
             cause = run["real"]["cause"]
