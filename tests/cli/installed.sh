@@ -15,7 +15,8 @@ moved/bin/wavetank run smoke --failures '' >/dev/null || fail "smoke does not ho
 for path in scenarios/catalog/worker-killed.yaml moved/share/wavetank/catalog/worker-killed.yaml; do
   moved/bin/wavetank validate "$path" >/dev/null || fail "the released path $path does not resolve"
 done
-diff <(moved/bin/wavetank schema) moved/share/wavetank/catalog/scenario.schema.json
+diff <(moved/bin/wavetank schema) moved/share/wavetank/catalog/scenario.schema.json ||
+  fail "renew it with: wavetank schema >scenarios/catalog/scenario.schema.json"
 gzip -dc moved/share/man/man1/wavetank.1.gz | grep -q '^\.SH WAVETANK HISTORY ADD$' || fail "the manual lacks a command"
 for file in bash-completion/completions/wavetank zsh/site-functions/_wavetank fish/vendor_completions.d/wavetank.fish \
   doc/wavetank/LICENSE doc/wavetank/docs/reference.md; do

@@ -127,14 +127,6 @@ std::string refusal(const std::string& scenario) {
   return check.refusal(scenario);
 }
 
-TEST(Schema, the_file_beside_the_catalogue_is_up_to_date) {
-  const std::string path = scenarios::source_path("scenarios/catalog/scenario.schema.json");
-  if (const char* renew = std::getenv("WAVETANK_RENEW_GOLDEN"); renew != nullptr && std::string(renew) == "1")
-    std::ofstream(path, std::ios::binary) << scenarios::json_schema(systems::built_in_systems());
-  EXPECT_EQ(scenarios::read_file(path), scenarios::json_schema(systems::built_in_systems()))
-      << "renew with WAVETANK_RENEW_GOLDEN=1";
-}
-
 TEST(Schema, every_scenario_of_the_catalogue_obeys_it) {
   size_t scenarios = 0;
   SchemaCheck check(scenarios::json_schema(systems::built_in_systems()));
