@@ -146,11 +146,11 @@ Command KafkaServers::command(const NodePlace& node, const Sandbox& sandbox) con
   if (const Result<void> written = io::write_file(file, properties + own); !written) abandon(written.error().message);
   const std::string formatted =
       installation.prepared.empty() || changes_formatting(properties) ? "" : installation.prepared + "/formatted";
-  return {{"/bin/sh", "-c", kServerScript, "kafka", installation.java, kJavaOptions,
-           class_option(installation, node, sandbox), class_path(installation), file, formatted,
-           std::to_string(node.id)},
-          {},
-          sandbox.folder};
+  return {
+      {"/bin/sh", "-c", kServerScript, "kafka", installation.java, kJavaOptions,
+       class_option(installation, node, sandbox), class_path(installation), file, formatted, std::to_string(node.id)},
+      {},
+      sandbox.folder};
 }
 
 bool has_class_archive(const KafkaInstallation& kafka) {

@@ -239,7 +239,7 @@ def measure_row(row: str, cases: list[Case], jobs: int) -> list[tuple[bool | Non
         pending = started = [pool.submit(measure, case) for case in cases]
         while pending:
             # Digests must repeat on a busy machine, so this loop spins beside the last case.
-            spins = row == "digests" and len(pending) < jobs
+            spins = row == "digests" and len(pending) < jobs and os.getloadavg()[0] < jobs
             pending = futures.wait(pending, 0 if spins else None, futures.FIRST_COMPLETED).not_done
     return [each.result() for each in started]
 
