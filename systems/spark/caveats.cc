@@ -200,7 +200,7 @@ void add_batch_time_caveat(const FinishedQuery& query, Details& details) {
       for_people(simulated), for_people(real)));
 }
 
-/// A batch that overruns its trigger makes the next one larger, so a run drifts away from its fault-free run by chance.
+/// A batch that overruns its trigger makes the next one larger, so a run drifts away from its fault-free run at random.
 void add_unsteady_batch_caveat(const FinishedQuery& query, Details& details) {
   const std::vector<faults::LedgerEntry> disruptions = faults::disrupting_faults(query.ledger);
   if (disruptions.empty()) return;
