@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "env/counted.h"
 #include "faults/waiver.h"
 #include "wavetank/invariant.h"
 
@@ -10,8 +11,6 @@ namespace wavetank {
 namespace {
 
 constexpr size_t kWitnessesKept = 10;
-
-std::string counted_cases(uint64_t count) { return fmt::format("{} case{}", count, count == 1 ? "" : "s"); }
 
 std::string overdue_witness(const Awaited& awaited, Duration waited, Duration within) {
   const std::string outcome =
@@ -94,20 +93,20 @@ Finding Checker::finding(const Availability& availability) const {
   uint64_t cases = all.passed_ + all.failed_;
   for (const auto& [reason, count] : all.waived_) cases += count;
   for (const auto& [reason, count] : all.waived_)
-    finding.waivers.push_back(count == cases
-                                  ? faults::waiver_text("", reason, count)
-                                  : faults::waiver_text(fmt::format("{} of {}", count, counted_cases(cases)), reason));
+    finding.waivers.push_back(
+        count == cases ? faults::waiver_text("", reason, count)
+                       : faults::waiver_text(fmt::format("{} of {}", count, quantity(cases, "case")), reason));
   finding.violations = all.failed_;
   finding.witnesses = std::move(all.witnesses_);
   if (all.failed_ > 0) {
     finding.verdict = Verdict::kViolated;
-    finding.summary = fmt::format("{} of {} failed", all.failed_, counted_cases(cases));
+    finding.summary = fmt::format("{} of {} failed", all.failed_, quantity(cases, "case"));
   } else if (!finding.waivers.empty()) {
     finding.verdict = Verdict::kWaived;
     finding.summary = finding.waivers.front();
   } else {
     finding.verdict = cases > 0 ? Verdict::kHolds : Verdict::kNotExercised;
-    finding.summary = cases > 0 ? counted_cases(cases) + " checked" : "the run had nothing to check";
+    finding.summary = cases > 0 ? quantity(cases, "case") + " checked" : "the run had nothing to check";
   }
   return finding;
 }

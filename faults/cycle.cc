@@ -11,7 +11,7 @@ CyclePhase phase_of_seed(uint64_t seed, bool covers_unfinished_work) {
   const uint32_t tenths = kTenths[(seed - 1) % kTenths.size()];
   if (tenths == 10) return {CyclePhase::Kind::kWorst};
   if (covers_unfinished_work && tenths <= 5) return {CyclePhase::Kind::kShare, 0};
-  // Later groups of ten seeds fill the gaps: they come up to a tenth earlier, by steps of the golden ratio.
+  // Each later group of ten seeds moves its phases up to a tenth earlier. The golden ratio spreads these evenly.
   const auto earlier = static_cast<uint32_t>((seed - 1) / kTenths.size() % 100 * 61 % 100);
   return {CyclePhase::Kind::kShare, tenths * 100 - earlier};
 }

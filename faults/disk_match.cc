@@ -46,13 +46,13 @@ class OperationRule final : public DiskRule {
 
 std::string_view name_of(DiskRequest::Kind operation) { return kDiskOperations[static_cast<size_t>(operation)]; }
 
-void check_disk(const DiskMatch& match, SettingsCheck& check) {
-  for (const std::string& text : match.nodes) check.selector("nodes", text);
-  for (const std::string& operation : match.operation)
-    if (std::ranges::find(kDiskOperations, operation) == kDiskOperations.end())
-      check.mistake("operation", fmt::format("unknown disk operation `{}`; expected one of {}", operation,
+void DiskMatch::check(SettingsCheck& check) const {
+  NodeMatch::check(check);
+  for (const std::string& name : operation)
+    if (std::ranges::find(kDiskOperations, name) == kDiskOperations.end())
+      check.mistake("operation", fmt::format("unknown disk operation `{}`; expected one of {}", name,
                                              fmt::join(kDiskOperations, ", ")));
-  if (match.share == Probability::never()) check.mistake("share", "`share` must be greater than 0");
+  if (share == Probability::never()) check.mistake("share", "`share` must be greater than 0");
 }
 
 void install_disk(Injection& injection, const DiskMatch& match, DiskDecision decide) {

@@ -19,19 +19,20 @@ constexpr std::array<std::string_view, 7> kDiskOperations = {"append", "read",  
 std::string_view name_of(DiskRequest::Kind operation);
 
 /// The settings that every fault of disks has; a kind's own settings derive from it.
-struct DiskMatch {
-  std::vector<std::string> nodes;
+struct DiskMatch : NodeMatch {
   std::vector<std::string> operation;  ///< append, read, sync, truncate, rename, remove, list. Empty: all
   std::string file;                    ///< only files whose name starts so
   Probability share = Probability::always();
+
+  /// Names the nodes and refuses unknown operations.
+  void check(SettingsCheck& check) const;
 };
 
 /// The keys of DiskMatch, for the table of settings S, followed by the kind's own.
 template <class S>
 std::vector<Option> disk_options(std::vector<Option> own) {
   std::vector<Option> options;
-  options.push_back(
-      option<S, std::vector<std::string>>("nodes", &S::nodes, "The nodes whose disks are affected.").must_be_given());
+  options.push_back(nodes_option<S>("The nodes whose disks are affected."));
   options.push_back(option<S, std::vector<std::string>>(
       "operation", &S::operation, "Affect only these operations: append, read, sync, truncate, rename, remove, list."));
   options.push_back(option<S, std::string>("file", &S::file, "Affect only files whose name starts with this prefix."));
@@ -39,9 +40,6 @@ std::vector<Option> disk_options(std::vector<Option> own) {
   for (Option& more : own) options.push_back(std::move(more));
   return options;
 }
-
-/// Names the nodes and refuses unknown operations.
-void check_disk(const DiskMatch& match, SettingsCheck& check);
 
 /// What to do with an operation that is hit; `draw` is uniform over 64 bits and belongs to that operation.
 using DiskDecision = std::function<DiskAction(uint64_t draw)>;

@@ -11,10 +11,6 @@
 namespace wavetank::faults {
 namespace {
 
-bool waits_for_fault(const Trigger& trigger) {
-  return trigger.kind == Trigger::Kind::kFaultStart || trigger.kind == Trigger::Kind::kFaultEnd;
-}
-
 /// Uniform in [-jitter, +jitter], for the `occurrence`-th time.
 Duration shift(const KeyedRandom& chance, uint64_t occurrence, Duration jitter) {
   if (jitter.ns <= 0) return {};
@@ -48,7 +44,7 @@ FaultPlan expand(const FaultPlan& plan, Duration horizon, const Random& random) 
     grown = false;
     for (const Fault& fault : plan.faults) {
       const auto cause = repeated.find(fault.trigger.fault);
-      if (!waits_for_fault(fault.trigger) || cause == repeated.end() || repeated.contains(fault.id)) continue;
+      if (!fault.trigger.follows_fault() || cause == repeated.end() || repeated.contains(fault.id)) continue;
       std::vector<Trigger>& triggers = repeated[fault.id];
       for (size_t i = 1; i <= cause->second.size(); ++i) {
         triggers.push_back(fault.trigger);

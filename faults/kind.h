@@ -11,6 +11,7 @@
 #include "faults/plan.h"
 #include "faults/selector.h"
 #include "wavetank/cluster.h"
+#include "wavetank/option.h"
 #include "wavetank/random.h"
 
 namespace wavetank::faults {
@@ -123,5 +124,38 @@ class FaultEffect {
   virtual void again(Injection& /*injection*/) {}
   virtual void end(Injection& /*injection*/) {}
 };
+
+/// For FaultKind::make.
+template <class Effect>
+std::unique_ptr<FaultEffect> make_effect() {
+  return std::make_unique<Effect>();
+}
+
+/// An effect on nodes, messages or disks. `Settings` is NodeMatch, MessageMatch or DiskMatch, or derives from one.
+template <class Settings>
+class EffectOn : public FaultEffect {
+ public:
+  void* settings() final { return &settings_; }
+  void check(SettingsCheck& check) const override { settings_.check(check); }
+
+ protected:
+  Settings settings_;
+};
+
+/// The settings that every fault of nodes has.
+struct NodeMatch {
+  std::vector<std::string> nodes;
+
+  void check(SettingsCheck& check) const {
+    for (const std::string& text : nodes) check.selector("nodes", text);
+  }
+};
+
+/// The key `nodes`, for the table of settings S.
+template <class S>
+Option nodes_option(
+    const char* summary = "The affected nodes, as selectors such as `worker-1` or `any 2 of workers`.") {
+  return option<S, std::vector<std::string>>("nodes", &S::nodes, summary).must_be_given();
+}
 
 }  // namespace wavetank::faults

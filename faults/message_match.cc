@@ -119,11 +119,11 @@ void install_proxy_match(Injection& injection, const MessageMatch& match, ProxyA
   injection.install(std::make_unique<ProxyRule>(injection, match, std::move(action)));
 }
 
-void check_match(const MessageMatch& match, SettingsCheck& check) {
-  check.link("link", match.link);
-  for (const std::string& type : match.type) check.message_type("type", type);
-  if (match.share == Probability::never()) check.mistake("share", "`share` must be greater than 0");
-  if (match.nth != 0 && match.first != 0) check.mistake("first", "`nth` and `first` cannot be combined");
+void MessageMatch::check(SettingsCheck& check) const {
+  check.link("link", link);
+  for (const std::string& name : type) check.message_type("type", name);
+  if (share == Probability::never()) check.mistake("share", "`share` must be greater than 0");
+  if (nth != 0 && first != 0) check.mistake("first", "`nth` and `first` cannot be combined");
 }
 
 void install_match(Injection& injection, const MessageMatch& match, MessageDecision decide,

@@ -23,6 +23,9 @@ struct MessageMatch {
   uint32_t nth = 0;    ///< only the nth matching message; 0: all
   uint32_t first = 0;  ///< only the first so many; 0: all
   ByteSize size_at_least;
+
+  /// Names the link and refuses what cannot match.
+  void check(SettingsCheck& check) const;
 };
 
 /// Networks lose so much at any time: of a million exchanges hardly one fails three times in a row.
@@ -50,9 +53,6 @@ std::vector<Option> match_options(std::vector<Option> own) {
   for (Option& more : own) options.push_back(std::move(more));
   return options;
 }
-
-/// Names the link and refuses what cannot match.
-void check_match(const MessageMatch& match, SettingsCheck& check);
 
 /// What to do with a message that is hit; `draw` is uniform over 64 bits and belongs to that message.
 using MessageDecision = std::function<RuleAction(const MessageInFlight& flight, uint64_t draw)>;

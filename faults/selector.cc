@@ -2,6 +2,7 @@
 #include "faults/selector.h"
 
 #include <fmt/format.h>
+#include <fnmatch.h>
 
 #include <algorithm>
 #include <iterator>
@@ -30,27 +31,11 @@ using Kind = Term::Kind;
 
 bool is_glob(std::string_view text) { return text.find_first_of("*?") != std::string_view::npos; }
 
-/// Iterative glob matching: on a mismatch, the last `*` takes one character more.
-bool glob_matches(std::string_view pattern, std::string_view text) {
-  size_t p = 0;
-  size_t t = 0;
-  size_t star = std::string_view::npos;
-  size_t star_text = 0;
-  while (t < text.size()) {
-    if (p < pattern.size() && pattern[p] == '*') {
-      star = p++;
-      star_text = t;
-    } else if (p < pattern.size() && (pattern[p] == '?' || pattern[p] == text[t])) {
-      ++p, ++t;
-    } else if (star != std::string_view::npos) {
-      p = star + 1;
-      t = ++star_text;
-    } else {
-      return false;
-    }
-  }
-  while (p < pattern.size() && pattern[p] == '*') ++p;
-  return p == pattern.size();
+/// Only `*` and `?` are special, because the name of a task has brackets.
+bool glob_matches(std::string_view pattern, const std::string& text) {
+  std::string escaped;
+  for (const char c : pattern) escaped.append(c == '[' || c == '\\' ? "\\" : "").push_back(c);
+  return ::fnmatch(escaped.c_str(), text.c_str(), 0) == 0;
 }
 
 std::optional<uint32_t> number(std::string_view text) {

@@ -52,6 +52,8 @@ struct Trigger {
   std::string to = {};          ///< of a message: only to these nodes, a selector; "": to any
   CyclePhase cycle_phase = {};  ///< waited for once the rest has come
   Duration since = {};          ///< of kEvent: occurrences before this time of the run do not count
+
+  bool follows_fault() const { return kind == Kind::kFaultStart || kind == Kind::kFaultEnd; }
   friend bool operator==(const Trigger&, const Trigger&) = default;
 };
 BOOST_DESCRIBE_STRUCT(Trigger, (),

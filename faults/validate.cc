@@ -16,10 +16,6 @@ std::string did_you_mean(std::string_view text, std::span<const std::string> can
   return guess ? fmt::format("did you mean `{}`?", *guess) : std::string();
 }
 
-bool follows_another(const Trigger& trigger) {
-  return trigger.kind == Trigger::Kind::kFaultStart || trigger.kind == Trigger::Kind::kFaultEnd;
-}
-
 /// Checks one fault after the other; names bound by earlier ones are known to later ones.
 class Validation {
  public:
@@ -67,7 +63,7 @@ class Validation {
   std::vector<std::string> names_of(const Fault& fault) const {
     std::vector<std::string> names = bound_;
     const Fault* first = &fault;
-    for (size_t steps = 0; steps < plan_.faults.size() && follows_another(first->trigger); ++steps) {
+    for (size_t steps = 0; steps < plan_.faults.size() && first->trigger.follows_fault(); ++steps) {
       const auto cause = std::ranges::find(plan_.faults, first->trigger.fault, &Fault::id);
       if (cause == plan_.faults.end()) break;
       first = &*cause;
@@ -281,7 +277,7 @@ class Validation {
         if (steps == 0) mistake(key, fmt::format("unknown fault `{}`", *id), did_you_mean(*id, ids));
         return;
       }
-      if (!follows_another(cause->trigger)) return;
+      if (!cause->trigger.follows_fault()) return;
       id = &cause->trigger.fault;
     }
     mistake(key, "the `after` triggers form a cycle, so this fault would never start");

@@ -5,9 +5,6 @@
 #include "faults/load_faults.h"
 
 namespace wavetank::faults {
-
-FaultKind add_partitions_kind();
-
 namespace {
 
 class AddPartitionsEffect final : public FaultEffect {
@@ -46,7 +43,7 @@ FaultKind add_partitions_kind() {
           &options,
           "count",
           "",
-          []() -> std::unique_ptr<FaultEffect> { return std::make_unique<AddPartitionsEffect>(); }};
+          make_effect<AddPartitionsEffect>};
 }
 
 std::optional<AddPartitions> added_partitions_of(const Fault& fault) {

@@ -2,34 +2,17 @@
 #include "faults/kind.h"
 
 namespace wavetank::faults {
-
-FaultKind clock_drift_kind();
-
 namespace {
 
-struct ClockDriftSettings {
-  std::vector<std::string> nodes;
+struct ClockDriftSettings : NodeMatch {
   Duration per_second;
 };
 
-const OptionTable& clock_drift_options() {
-  static const OptionTable table("clock_drift",
-                                 {option("nodes", &ClockDriftSettings::nodes,
-                                         "The affected nodes, as selectors such as `worker-1` or `any 2 of workers`.")
-                                      .must_be_given(),
-                                  option("per_second", &ClockDriftSettings::per_second,
-                                         "Time that the wall clock gains per second. May be negative.")
-                                      .or_negative()
-                                      .must_be_given()});
-  return table;
-}
-
 /// A world knows clocks that are off by a constant; the constant is moved on many times a second.
-class ClockDrift final : public FaultEffect {
+class ClockDrift final : public EffectOn<ClockDriftSettings> {
  public:
-  void* settings() override { return &settings_; }
   void check(SettingsCheck& check) const override {
-    for (const std::string& text : settings_.nodes) check.selector("nodes", text);
+    settings_.check(check);
     if (settings_.per_second == 0_s) check.mistake("per_second", "`per_second` must not be 0");
   }
   Standstill standstill() const override { return Standstill::kNever; }
@@ -47,7 +30,6 @@ class ClockDrift final : public FaultEffect {
  private:
   static constexpr Duration kStep = 10_ms;
 
-  ClockDriftSettings settings_;
   std::vector<NodeId> nodes_;
   Time began_;
 };
@@ -55,9 +37,12 @@ class ClockDrift final : public FaultEffect {
 }  // namespace
 
 FaultKind clock_drift_kind() {
-  return {"clock_drift", "Make wall clocks run fast or slow.", &clock_drift_options(), "nodes", "for", [] {
-            return std::unique_ptr<FaultEffect>(new ClockDrift());
-          }};
+  static const OptionTable options("clock_drift", {nodes_option<ClockDriftSettings>(),
+                                                   option("per_second", &ClockDriftSettings::per_second,
+                                                          "Time that the wall clock gains per second. May be negative.")
+                                                       .or_negative()
+                                                       .must_be_given()});
+  return {"clock_drift", "Make wall clocks run fast or slow.", &options, "nodes", "for", make_effect<ClockDrift>};
 }
 
 }  // namespace wavetank::faults

@@ -5,28 +5,17 @@
 #include "faults/message_match.h"
 
 namespace wavetank::faults {
-
-FaultKind clog_kind();
-
 namespace {
 
 struct ClogSettings : MessageMatch {
   Duration apart = 100_us;
 };
 
-const OptionTable& clog_options() {
-  static const OptionTable table(
-      "clog", match_options<ClogSettings>(
-                  {option("apart", &ClogSettings::apart, "Interval between the released messages on each link.")}));
-  return table;
-}
-
 /// A message is judged once, as it leaves: its release must be known then, and with it the fault's end.
-class Clog final : public FaultEffect {
+class Clog final : public EffectOn<ClogSettings> {
  public:
-  void* settings() override { return &settings_; }
   void check(SettingsCheck& check) const override {
-    check_match(settings_, check);
+    settings_.check(check);
     if (!check.fault().lasting)
       check.mistake("for", "`clog` needs `for`, the time after which it releases the held messages");
     if (check.fault().until) check.mistake("until", "`clog` does not take `until`; use `for`");
@@ -40,17 +29,18 @@ class Clog final : public FaultEffect {
   }
 
  private:
-  ClogSettings settings_;
   std::map<std::pair<NodeId, NodeId>, int64_t> held_;
 };
 
 }  // namespace
 
 FaultKind clog_kind() {
-  return {"clog",          "Hold messages back and deliver them in order when the fault ends.",
-          &clog_options(), "link",
-          "for",           [] {
-            return std::unique_ptr<FaultEffect>(new Clog()); }};
+  static const OptionTable options(
+      "clog", match_options<ClogSettings>(
+                  {option("apart", &ClogSettings::apart, "Interval between the released messages on each link.")}));
+  return {"clog",   "Hold messages back and deliver them in order when the fault ends.",
+          &options, "link",
+          "for",    make_effect<Clog>};
 }
 
 }  // namespace wavetank::faults

@@ -2,38 +2,22 @@
 #include "faults/message_match.h"
 
 namespace wavetank::faults {
-
-FaultKind corrupt_kind();
-
 namespace {
 
-using CorruptSettings = MessageMatch;
-
-const OptionTable& corrupt_options() {
-  static const OptionTable table("corrupt", match_options<CorruptSettings>({}));
-  return table;
-}
-
-class Corrupt final : public FaultEffect {
+class Corrupt final : public EffectOn<MessageMatch> {
  public:
-  void* settings() override { return &settings_; }
-  void check(SettingsCheck& check) const override { check_match(settings_, check); }
   void start(Injection& injection) override {
     install_match(injection, settings_, [](const MessageInFlight&, uint64_t) {
       return RuleAction{RuleAction::Kind::kCorrupt, {}};
     });
   }
-
- private:
-  CorruptSettings settings_;
 };
 
 }  // namespace
 
 FaultKind corrupt_kind() {
-  return {"corrupt", "Flip a bit in messages.", &corrupt_options(), "link", "for", [] {
-            return std::unique_ptr<FaultEffect>(new Corrupt());
-          }};
+  static const OptionTable options("corrupt", match_options<MessageMatch>({}));
+  return {"corrupt", "Flip a bit in messages.", &options, "link", "for", make_effect<Corrupt>};
 }
 
 }  // namespace wavetank::faults

@@ -2,33 +2,14 @@
 #include "faults/disk_match.h"
 
 namespace wavetank::faults {
-
-FaultKind corrupt_disk_kind();
-
 namespace {
 
 struct CorruptDiskSettings : DiskMatch {
   std::string block = "flipped";
 };
 
-const OptionTable& corrupt_disk_options() {
-  using S = CorruptDiskSettings;
-  static const OptionTable table(
-      "corrupt_disk",
-      {option<S, std::vector<std::string>>("nodes", &S::nodes, "The nodes whose disks are affected.").must_be_given(),
-       option<S, std::string>("file", &S::file, "Affect only files whose name starts with this prefix."),
-       option<S, Probability>("share", &S::share, "Fraction of the matching files to damage, in one 4 KiB block each."),
-       option("block", &S::block,
-              "The kind of damage. `flipped`: one bit is inverted. `torn`: the block ends in zeros. `misdirected`: the "
-              "block holds another block's data.")
-           .one_of({"flipped", "torn", "misdirected"})});
-  return table;
-}
-
-class CorruptDisk final : public FaultEffect {
+class CorruptDisk final : public EffectOn<CorruptDiskSettings> {
  public:
-  void* settings() override { return &settings_; }
-  void check(SettingsCheck& check) const override { check_disk(settings_, check); }
   void start(Injection& injection) override {
     using Kind = DiskDamage::Kind;
     const Kind kind = settings_.block == "flipped" ? Kind::kFlipped
@@ -39,17 +20,22 @@ class CorruptDisk final : public FaultEffect {
               injection.cluster().corrupt_disk(node, {kind, settings_.file, settings_.share}, injection.random()))
         injection.touched(files);
   }
-
- private:
-  CorruptDiskSettings settings_;
 };
 
 }  // namespace
 
 FaultKind corrupt_disk_kind() {
-  return {"corrupt_disk", "Permanently damage blocks on disk.", &corrupt_disk_options(), "nodes", "", [] {
-            return std::unique_ptr<FaultEffect>(new CorruptDisk());
-          }};
+  using S = CorruptDiskSettings;
+  static const OptionTable options(
+      "corrupt_disk",
+      {nodes_option<S>("The nodes whose disks are affected."),
+       option<S, std::string>("file", &S::file, "Affect only files whose name starts with this prefix."),
+       option<S, Probability>("share", &S::share, "Fraction of the matching files to damage, in one 4 KiB block each."),
+       option("block", &S::block,
+              "The kind of damage. `flipped`: one bit is inverted. `torn`: the block ends in zeros. `misdirected`: the "
+              "block holds another block's data.")
+           .one_of({"flipped", "torn", "misdirected"})});
+  return {"corrupt_disk", "Permanently damage blocks on disk.", &options, "nodes", "", make_effect<CorruptDisk>};
 }
 
 }  // namespace wavetank::faults

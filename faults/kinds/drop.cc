@@ -2,42 +2,28 @@
 #include "faults/message_match.h"
 
 namespace wavetank::faults {
-
-FaultKind drop_kind();
-
 namespace {
 
-using DropSettings = MessageMatch;
-
-const OptionTable& drop_options() {
-  static const OptionTable table("drop", match_options<DropSettings>({}));
-  return table;
-}
-
-class Drop final : public FaultEffect {
+class Drop final : public EffectOn<MessageMatch> {
  public:
-  void* settings() override { return &settings_; }
-  void check(SettingsCheck& check) const override { check_match(settings_, check); }
   void start(Injection& injection) override {
     install_connection_match(injection, settings_, [](const MessageInFlight&, uint64_t) {
       return RuleAction{RuleAction::Kind::kDrop, {}};
     });
   }
-
- private:
-  DropSettings settings_;
 };
 
 }  // namespace
 
 FaultKind drop_kind() {
+  static const OptionTable options("drop", match_options<MessageMatch>({}));
   return {"drop",
           "Drop messages. With the `type` of a Kafka request or reply, its connection stays silent until the client "
           "times out or the fault ends.",
-          &drop_options(),
+          &options,
           "link",
           "for",
-          [] { return std::unique_ptr<FaultEffect>(new Drop()); }};
+          make_effect<Drop>};
 }
 
 }  // namespace wavetank::faults

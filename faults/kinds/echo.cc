@@ -7,9 +7,6 @@
 #include "faults/message_match.h"
 
 namespace wavetank::faults {
-
-FaultKind echo_kind();
-
 namespace {
 
 constexpr uint32_t kMostCopies = 1000;
@@ -30,11 +27,10 @@ const OptionTable& echo_options() {
 
 /// An old message does harm when it meets the next one of its protocol, which may be a matter of a millisecond: one
 /// copy hardly ever does. As many copies of each heartbeat would drown the run.
-class Echo final : public FaultEffect {
+class Echo final : public EffectOn<EchoSettings> {
  public:
-  void* settings() override { return &settings_; }
   void check(SettingsCheck& check) const override {
-    check_match(settings_, check);
+    settings_.check(check);
     if (settings_.copies == 0 || settings_.copies > kMostCopies)
       check.mistake("copies", "`copies` must be between 1 and 1000");
   }
@@ -67,7 +63,6 @@ class Echo final : public FaultEffect {
     return {RuleAction::Kind::kDuplicate, settings_.after.quantile(mix64(draw_ + left_--))};
   }
 
-  EchoSettings settings_;
   std::map<MessageType, uint64_t> seen_;
   uint64_t left_ = 0;  ///< copies of the message that is judged
   uint64_t draw_ = 0;  ///< its chance
@@ -82,8 +77,9 @@ Duration last_echo(const Fault& echo) {
 }
 
 FaultKind echo_kind() {
-  return {"echo", "Redeliver messages many times, rare message types most often.", &echo_options(), "link",
-          "for",  [] { return std::unique_ptr<FaultEffect>(new Echo()); }};
+  return {"echo",          "Redeliver messages many times, rare message types most often.",
+          &echo_options(), "link",
+          "for",           make_effect<Echo>};
 }
 
 }  // namespace wavetank::faults

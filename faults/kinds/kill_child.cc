@@ -2,30 +2,16 @@
 #include "faults/kind.h"
 
 namespace wavetank::faults {
-
-FaultKind kill_child_kind();
-
 namespace {
 
-struct KillChildSettings {
-  std::vector<std::string> nodes;
+struct KillChildSettings : NodeMatch {
   uint32_t count = 1;
 };
 
-const OptionTable& kill_child_options() {
-  static const OptionTable table(
-      "kill_child", {option("nodes", &KillChildSettings::nodes,
-                            "The affected nodes, as selectors such as `worker-1` or `any 2 of workers`.")
-                         .must_be_given(),
-                     option("count", &KillChildSettings::count, "How many children of each node are killed.")});
-  return table;
-}
-
-class KillChild final : public FaultEffect {
+class KillChild final : public EffectOn<KillChildSettings> {
  public:
-  void* settings() override { return &settings_; }
   void check(SettingsCheck& check) const override {
-    for (const std::string& text : settings_.nodes) check.selector("nodes", text);
+    settings_.check(check);
     if (settings_.count == 0) check.mistake("count", "`count` must be at least 1");
   }
   void start(Injection& injection) override {
@@ -39,20 +25,18 @@ class KillChild final : public FaultEffect {
       }
     }
   }
-
- private:
-  KillChildSettings settings_;
 };
 
 }  // namespace
 
 FaultKind kill_child_kind() {
-  return {"kill_child",
-          "Kill a random child process of each node, busy or idle. Its parent is notified and keeps running.",
-          &kill_child_options(),
-          "nodes",
-          "",
-          [] { return std::unique_ptr<FaultEffect>(new KillChild()); }};
+  static const OptionTable options(
+      "kill_child", {nodes_option<KillChildSettings>(),
+                     option("count", &KillChildSettings::count, "How many children of each node are killed.")});
+  return {
+      "kill_child", "Kill a random child process of each node, busy or idle. Its parent is notified and keeps running.",
+      &options,     "nodes",
+      "",           make_effect<KillChild>};
 }
 
 }  // namespace wavetank::faults

@@ -6,9 +6,6 @@
 #include "faults/message_match.h"
 
 namespace wavetank::faults {
-
-FaultKind limit_bandwidth_kind();
-
 namespace {
 
 struct LimitSettings : MessageMatch {
@@ -16,22 +13,10 @@ struct LimitSettings : MessageMatch {
   Duration longest = 10_s;
 };
 
-const OptionTable& limit_options() {
-  static const OptionTable table(
-      "limit_bandwidth",
-      match_options<LimitSettings>({
-          option("to", &LimitSettings::to, "Remaining bandwidth of each link per direction, such as 1Mbit/s.")
-              .must_be_given(),
-          option("longest", &LimitSettings::longest, "Drop a message that would queue for longer than this."),
-      }));
-  return table;
-}
-
-class LimitBandwidth final : public FaultEffect {
+class LimitBandwidth final : public EffectOn<LimitSettings> {
  public:
-  void* settings() override { return &settings_; }
   void check(SettingsCheck& check) const override {
-    check_match(settings_, check);
+    settings_.check(check);
     if (settings_.to.bits_per_second == 0) check.mistake("to", "`to` must be a finite bandwidth greater than 0");
   }
   void start(Injection& injection) override {
@@ -49,16 +34,20 @@ class LimitBandwidth final : public FaultEffect {
   /// As the limit is per second, a bit is as many parts as a second has nanoseconds.
   static constexpr uint64_t kByte = 8'000'000'000;
 
-  LimitSettings settings_;
   std::map<std::pair<NodeId, NodeId>, LeakyQueue> queues_;
 };
 
 }  // namespace
 
 FaultKind limit_bandwidth_kind() {
-  return {"limit_bandwidth", "Limit the bandwidth of links.", &limit_options(), "link", "for", [] {
-            return std::unique_ptr<FaultEffect>(new LimitBandwidth());
-          }};
+  static const OptionTable options(
+      "limit_bandwidth",
+      match_options<LimitSettings>({
+          option("to", &LimitSettings::to, "Remaining bandwidth of each link per direction, such as 1Mbit/s.")
+              .must_be_given(),
+          option("longest", &LimitSettings::longest, "Drop a message that would queue for longer than this."),
+      }));
+  return {"limit_bandwidth", "Limit the bandwidth of links.", &options, "link", "for", make_effect<LimitBandwidth>};
 }
 
 }  // namespace wavetank::faults

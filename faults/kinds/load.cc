@@ -6,10 +6,6 @@
 #include "faults/load_faults.h"
 
 namespace wavetank::faults {
-
-FaultKind surge_kind();
-FaultKind hot_key_kind();
-
 namespace {
 
 constexpr int64_t kMaxSurgeFactor = 1000;
@@ -51,23 +47,22 @@ class LoadEffect final : public FaultEffect {
   LoadFault settings_;
 };
 
-std::unique_ptr<FaultEffect> make_load_effect() { return std::make_unique<LoadEffect>(); }
-
 }  // namespace
 
 FaultKind surge_kind() {
   static const OptionTable options(
       "surge", {option("factor", &LoadFault::factor, "Factor by which the input rate rises.").must_be_given(),
                 load_sources_option()});
-  return {"surge", "Multiply the input rate of generated sources.", &options, "factor", "for", &make_load_effect};
+  return {"surge", "Multiply the input rate of generated sources.", &options, "factor", "for", make_effect<LoadEffect>};
 }
 
 FaultKind hot_key_kind() {
   static const OptionTable options(
       "hot_key", {option("share", &LoadFault::share, "Share of the records that get the hot key.").must_be_given(),
                   option("key", &LoadFault::key, "The hot key."), load_sources_option()});
-  return {"hot_key",        "Give a share of the generated records the same key.", &options, "share", "for",
-          &make_load_effect};
+  return {"hot_key", "Give a share of the generated records the same key.",
+          &options,  "share",
+          "for",     make_effect<LoadEffect>};
 }
 
 bool is_load_fault(std::string_view kind) { return kind == "surge" || kind == "hot_key" || kind == "add_partitions"; }

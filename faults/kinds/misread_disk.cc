@@ -2,24 +2,11 @@
 #include "faults/disk_match.h"
 
 namespace wavetank::faults {
-
-FaultKind misread_disk_kind();
-
 namespace {
 
-const OptionTable& misread_disk_options() {
-  static const OptionTable table(
-      "misread_disk", {option("nodes", &DiskMatch::nodes, "The nodes whose disks are affected.").must_be_given(),
-                       option("file", &DiskMatch::file, "Affect only files whose name starts with this prefix."),
-                       option("share", &DiskMatch::share, "Fraction of the matching reads to affect.")});
-  return table;
-}
-
-class MisreadDisk final : public FaultEffect {
+class MisreadDisk final : public EffectOn<DiskMatch> {
  public:
   MisreadDisk() { settings_.operation = {"read"}; }
-  void* settings() override { return &settings_; }
-  void check(SettingsCheck& check) const override { check_disk(settings_, check); }
   void start(Injection& injection) override {
     install_disk(injection, settings_, [](uint64_t draw) {
       DiskAction action;
@@ -27,20 +14,18 @@ class MisreadDisk final : public FaultEffect {
       return action;
     });
   }
-
- private:
-  DiskMatch settings_;
 };
 
 }  // namespace
 
 FaultKind misread_disk_kind() {
-  return {"misread_disk",
-          "Flip a bit in the data that reads return. The stored data stays intact.",
-          &misread_disk_options(),
-          "nodes",
-          "for",
-          [] { return std::unique_ptr<FaultEffect>(new MisreadDisk()); }};
+  static const OptionTable options(
+      "misread_disk", {nodes_option<DiskMatch>("The nodes whose disks are affected."),
+                       option("file", &DiskMatch::file, "Affect only files whose name starts with this prefix."),
+                       option("share", &DiskMatch::share, "Fraction of the matching reads to affect.")});
+  return {"misread_disk", "Flip a bit in the data that reads return. The stored data stays intact.",
+          &options,       "nodes",
+          "for",          make_effect<MisreadDisk>};
 }
 
 }  // namespace wavetank::faults

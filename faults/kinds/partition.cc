@@ -1,4 +1,7 @@
 // partition: the links between groups of nodes are cut, both ways or one way; a node in two groups is a bridge.
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include <algorithm>
 #include <bit>
 #include <span>
@@ -8,29 +11,12 @@
 #include "faults/link_rule.h"
 
 namespace wavetank::faults {
-
-FaultKind partition_kind();
-
 namespace {
 
 struct PartitionSettings {
   std::vector<std::string> groups;
   std::string direction = "both";
 };
-
-const OptionTable& partition_options() {
-  static const OptionTable table(
-      "partition",
-      {option(
-           "groups", &PartitionSettings::groups,
-           "The groups of nodes to separate. `rest` means all other nodes; a single group is separated from the rest.")
-           .must_be_given(),
-       option(
-           "direction", &PartitionSettings::direction,
-           "The direction to cut: `both`, `forward` (from a group to later groups) or `backward` (to earlier groups).")
-           .one_of({"both", "forward", "backward"})});
-  return table;
-}
 
 constexpr size_t kMostGroups = 64;
 /// Larger groups are called by what chose them.
@@ -137,12 +123,7 @@ class Partition final : public FaultEffect {
     const std::string_view sign = settings_.direction == "both"      ? " | "
                                   : settings_.direction == "forward" ? " -/> "
                                                                      : " </- ";
-    std::string text;
-    for (const std::string& group : groups) {
-      if (!text.empty()) text += sign;
-      text += group;
-    }
-    return text;
+    return fmt::to_string(fmt::join(groups, sign));
   }
 
   PartitionSettings settings_;
@@ -152,9 +133,18 @@ class Partition final : public FaultEffect {
 }  // namespace
 
 FaultKind partition_kind() {
-  return {"partition", "Partition the network between groups of nodes.", &partition_options(), "groups", "for", [] {
-            return std::unique_ptr<FaultEffect>(new Partition());
-          }};
+  static const OptionTable options(
+      "partition",
+      {option(
+           "groups", &PartitionSettings::groups,
+           "The groups of nodes to separate. `rest` means all other nodes; a single group is separated from the rest.")
+           .must_be_given(),
+       option(
+           "direction", &PartitionSettings::direction,
+           "The direction to cut: `both`, `forward` (from a group to later groups) or `backward` (to earlier groups).")
+           .one_of({"both", "forward", "backward"})});
+  return {"partition",           "Partition the network between groups of nodes.", &options, "groups", "for",
+          make_effect<Partition>};
 }
 
 }  // namespace wavetank::faults

@@ -9,9 +9,6 @@
 #include "faults/message_match.h"
 
 namespace wavetank::faults {
-
-FaultKind reject_kind();
-
 namespace {
 
 struct RejectSettings : MessageMatch {
@@ -19,21 +16,10 @@ struct RejectSettings : MessageMatch {
   bool acted = false;
 };
 
-const OptionTable& reject_options() {
-  static const OptionTable table(
-      "reject", match_options<RejectSettings>(
-                    {option("error", &RejectSettings::error, "Kafka's name of the error, such as NOT_ENOUGH_REPLICAS.")
-                         .must_be_given(),
-                     option("acted", &RejectSettings::acted,
-                            "The broker carries out the request, and then reports the error.")}));
-  return table;
-}
-
-class Reject final : public FaultEffect {
+class Reject final : public EffectOn<RejectSettings> {
  public:
-  void* settings() override { return &settings_; }
   void check(SettingsCheck& check) const override {
-    check_match(settings_, check);
+    settings_.check(check);
     if (settings_.type.empty()) check.mistake("", "`reject` needs the requests as `type`");
     for (const std::string& type : settings_.type) check_error(type, check);
   }
@@ -60,15 +46,20 @@ class Reject final : public FaultEffect {
                                        settings_.error, settings_.acted ? "after" : "before",
                                        possible.empty() ? "" : "; it can with ", fmt::join(possible, ", ")));
   }
-
-  RejectSettings settings_;
 };
 
 }  // namespace
 
 FaultKind reject_kind() {
-  return {"reject", "Answer Kafka requests with an error that a real broker can return.",   &reject_options(), "link",
-          "for",    [] { return std::unique_ptr<FaultEffect>(std::make_unique<Reject>()); }};
+  static const OptionTable options(
+      "reject", match_options<RejectSettings>(
+                    {option("error", &RejectSettings::error, "Kafka's name of the error, such as NOT_ENOUGH_REPLICAS.")
+                         .must_be_given(),
+                     option("acted", &RejectSettings::acted,
+                            "The broker carries out the request, and then reports the error.")}));
+  return {"reject", "Answer Kafka requests with an error that a real broker can return.",
+          &options, "link",
+          "for",    make_effect<Reject>};
 }
 
 }  // namespace wavetank::faults

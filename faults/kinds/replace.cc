@@ -2,29 +2,10 @@
 #include "faults/kind.h"
 
 namespace wavetank::faults {
-
-FaultKind replace_kind();
-
 namespace {
 
-struct ReplaceSettings {
-  std::vector<std::string> nodes;
-};
-
-const OptionTable& replace_options() {
-  static const OptionTable table("replace",
-                                 {option("nodes", &ReplaceSettings::nodes,
-                                         "The affected nodes, as selectors such as `worker-1` or `any 2 of workers`.")
-                                      .must_be_given()});
-  return table;
-}
-
-class Replace final : public FaultEffect {
+class Replace final : public EffectOn<NodeMatch> {
  public:
-  void* settings() override { return &settings_; }
-  void check(SettingsCheck& check) const override {
-    for (const std::string& text : settings_.nodes) check.selector("nodes", text);
-  }
   Standstill standstill() const override { return Standstill::kWhileNodesAreAway; }
   void start(Injection& injection) override {
     for (NodeId node : choose_all(injection, settings_.nodes)) {
@@ -33,17 +14,15 @@ class Replace final : public FaultEffect {
       injection.cluster().replace(node);
     }
   }
-
- private:
-  ReplaceSettings settings_;
 };
 
 }  // namespace
 
 FaultKind replace_kind() {
-  return {"replace",          "Replace machines by new ones with the same names and empty disks.",
-          &replace_options(), "nodes",
-          "restart_after",    [] { return std::unique_ptr<FaultEffect>(new Replace()); }};
+  static const OptionTable options("replace", {nodes_option<NodeMatch>()});
+  return {"replace",       "Replace machines by new ones with the same names and empty disks.",
+          &options,        "nodes",
+          "restart_after", make_effect<Replace>};
 }
 
 }  // namespace wavetank::faults

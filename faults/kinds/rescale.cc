@@ -2,21 +2,11 @@
 #include "faults/kind.h"
 
 namespace wavetank::faults {
-
-FaultKind rescale_kind();
-
 namespace {
 
 struct RescaleSettings {
   uint32_t parallelism = 1;
 };
-
-const OptionTable& rescale_fault_options() {
-  static const OptionTable table(
-      "rescale",
-      {option("parallelism", &RescaleSettings::parallelism, "The job's new default parallelism.").must_be_given()});
-  return table;
-}
 
 class Rescale final : public FaultEffect {
  public:
@@ -40,12 +30,12 @@ class Rescale final : public FaultEffect {
 }  // namespace
 
 FaultKind rescale_kind() {
-  return {"rescale",
-          "Stop a real Flink job with a savepoint, and resume it at another parallelism.",
-          &rescale_fault_options(),
-          "parallelism",
-          "",
-          [] { return std::unique_ptr<FaultEffect>(std::make_unique<Rescale>()); }};
+  static const OptionTable options(
+      "rescale",
+      {option("parallelism", &RescaleSettings::parallelism, "The job's new default parallelism.").must_be_given()});
+  return {"rescale", "Stop a real Flink job with a savepoint, and resume it at another parallelism.",
+          &options,  "parallelism",
+          "",        make_effect<Rescale>};
 }
 
 }  // namespace wavetank::faults

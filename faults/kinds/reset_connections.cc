@@ -2,21 +2,11 @@
 #include "faults/kind.h"
 
 namespace wavetank::faults {
-
-FaultKind reset_connections_kind();
-
 namespace {
 
 struct ResetConnectionsSettings {
   std::string link = "all";
 };
-
-const OptionTable& reset_connections_options() {
-  static const OptionTable table(
-      "reset_connections", {option("link", &ResetConnectionsSettings::link,
-                                   "The affected links: `A <-> B`, or a node selector for all links of those nodes.")});
-  return table;
-}
 
 class ResetConnections final : public FaultEffect {
  public:
@@ -40,12 +30,11 @@ class ResetConnections final : public FaultEffect {
 }  // namespace
 
 FaultKind reset_connections_kind() {
-  return {"reset_connections",
-          "Reset connections once. Data in flight is lost.",
-          &reset_connections_options(),
-          "link",
-          "",
-          [] { return std::unique_ptr<FaultEffect>(new ResetConnections()); }};
+  static const OptionTable options(
+      "reset_connections", {option("link", &ResetConnectionsSettings::link,
+                                   "The affected links: `A <-> B`, or a node selector for all links of those nodes.")});
+  return {"reset_connections",          "Reset connections once. Data in flight is lost.", &options, "link", "",
+          make_effect<ResetConnections>};
 }
 
 }  // namespace wavetank::faults

@@ -10,15 +10,11 @@
 #include "faults/kind.h"
 
 namespace wavetank::faults {
-
-FaultKind rolling_deploy_kind();
-
 namespace {
 
 constexpr Duration kLongestDeployStep = 3600_s * 24;
 
-struct DeploySettings {
-  std::vector<std::string> nodes;
+struct DeploySettings : NodeMatch {
   std::string order = "ascending";
   Duration grace = 500_ms;
   Duration downtime = 2_s;
@@ -30,8 +26,7 @@ const OptionTable& deploy_options() {
   using S = DeploySettings;
   static const OptionTable table(
       "rolling_deploy",
-      {option("nodes", &S::nodes, "The nodes to restart, by name, pattern, role or zone, such as `workers`.")
-           .must_be_given(),
+      {nodes_option<S>("The nodes to restart, by name, pattern, role or zone, such as `workers`."),
        option("order", &S::order, "The order of the nodes. A Kubernetes StatefulSet restarts in descending order.")
            .one_of({"ascending", "descending", "random"}),
        option("grace", &S::grace, "Time from the shutdown signal until a process exits."),
@@ -42,11 +37,10 @@ const OptionTable& deploy_options() {
   return table;
 }
 
-class RollingDeploy final : public FaultEffect {
+class RollingDeploy final : public EffectOn<DeploySettings> {
  public:
-  void* settings() override { return &settings_; }
   void check(SettingsCheck& check) const override {
-    for (const std::string& text : settings_.nodes) check.selector("nodes", text);
+    settings_.check(check);
     const auto check_time = [&](std::string_view key, Duration value, Duration least) {
       if (value < least || value > kLongestDeployStep)
         check.mistake(key, fmt::format("`{}` must be between {} and 24h", key, to_string(least)));
@@ -58,9 +52,6 @@ class RollingDeploy final : public FaultEffect {
       check.mistake("", "`rolling_deploy` restarts each node once; remove `permanent`, `until` and `as`");
   }
   void start(Injection& injection) override { CHECK(false, "fault {} was not expanded", injection.fault().id); }
-
- private:
-  DeploySettings settings_;
 };
 
 std::vector<NodeId> deploy_order(const DeploySettings& settings, const Roster& roster, Random random) {
@@ -118,7 +109,7 @@ FaultKind rolling_deploy_kind() {
           &deploy_options(),
           "nodes",
           "",
-          [] { return std::unique_ptr<FaultEffect>(new RollingDeploy()); }};
+          make_effect<RollingDeploy>};
 }
 
 FaultPlan expand(const FaultPlan& plan, const Roster& roster, Duration horizon, const Random& random) {

@@ -2,29 +2,10 @@
 #include "faults/kind.h"
 
 namespace wavetank::faults {
-
-FaultKind second_instance_kind();
-
 namespace {
 
-struct SecondInstanceSettings {
-  std::vector<std::string> nodes;
-};
-
-const OptionTable& second_instance_options() {
-  static const OptionTable table("second_instance",
-                                 {option("nodes", &SecondInstanceSettings::nodes,
-                                         "The affected nodes, as selectors such as `worker-1` or `any 2 of workers`.")
-                                      .must_be_given()});
-  return table;
-}
-
-class SecondInstance final : public FaultEffect {
+class SecondInstance final : public EffectOn<NodeMatch> {
  public:
-  void* settings() override { return &settings_; }
-  void check(SettingsCheck& check) const override {
-    for (const std::string& text : settings_.nodes) check.selector("nodes", text);
-  }
   Standstill standstill() const override { return Standstill::kWhileNodesAreAway; }
   /// The first one lives on, so it finishes what it is doing.
   void start(Injection& injection) override {
@@ -41,19 +22,19 @@ class SecondInstance final : public FaultEffect {
   }
 
  private:
-  SecondInstanceSettings settings_;
   std::vector<NodeId> nodes_;
 };
 
 }  // namespace
 
 FaultKind second_instance_kind() {
+  static const OptionTable options("second_instance", {nodes_option<NodeMatch>()});
   return {"second_instance",
           "Start a second process that takes over a node's address and disk while the first keeps running.",
-          &second_instance_options(),
+          &options,
           "nodes",
           "for",
-          [] { return std::unique_ptr<FaultEffect>(new SecondInstance()); }};
+          make_effect<SecondInstance>};
 }
 
 }  // namespace wavetank::faults

@@ -2,38 +2,23 @@
 #include "faults/disk_match.h"
 
 namespace wavetank::faults {
-
-FaultKind stall_disk_kind();
-
 namespace {
 
-using StallDiskSettings = DiskMatch;
-
-const OptionTable& stall_disk_options() {
-  static const OptionTable table("stall_disk", disk_options<StallDiskSettings>({}));
-  return table;
-}
-
-class StallDisk final : public FaultEffect {
+class StallDisk final : public EffectOn<DiskMatch> {
  public:
-  void* settings() override { return &settings_; }
-  void check(SettingsCheck& check) const override { check_disk(settings_, check); }
   void start(Injection& injection) override {
     install_disk(injection, settings_, [&injection](uint64_t) {
       return DiskAction{Time::never() - injection.cluster().now(), false, ErrorCode::kInputOutput};
     });
   }
-
- private:
-  StallDiskSettings settings_;
 };
 
 }  // namespace
 
 FaultKind stall_disk_kind() {
-  return {"stall_disk", "Block disk operations until the fault ends.", &stall_disk_options(), "nodes", "for", [] {
-            return std::unique_ptr<FaultEffect>(new StallDisk());
-          }};
+  static const OptionTable options("stall_disk", disk_options<DiskMatch>({}));
+  return {"stall_disk",          "Block disk operations until the fault ends.", &options, "nodes", "for",
+          make_effect<StallDisk>};
 }
 
 }  // namespace wavetank::faults

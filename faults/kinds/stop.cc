@@ -4,32 +4,14 @@
 #include "faults/kind.h"
 
 namespace wavetank::faults {
-
-FaultKind stop_kind();
-
 namespace {
 
-struct StopSettings {
-  std::vector<std::string> nodes;
+struct StopSettings : NodeMatch {
   Duration grace = 500_ms;
 };
 
-const OptionTable& stop_options() {
-  static const OptionTable table(
-      "stop", {option("nodes", &StopSettings::nodes,
-                      "The affected nodes, as selectors such as `worker-1` or `any 2 of workers`.")
-                   .must_be_given(),
-               option("grace", &StopSettings::grace,
-                      "Time from the shutdown signal until the process exits. It counts towards `restart_after`.")});
-  return table;
-}
-
-class Stop final : public FaultEffect {
+class Stop final : public EffectOn<StopSettings> {
  public:
-  void* settings() override { return &settings_; }
-  void check(SettingsCheck& check) const override {
-    for (const std::string& text : settings_.nodes) check.selector("nodes", text);
-  }
   Standstill standstill() const override { return Standstill::kWhileNodesAreAway; }
   void start(Injection& injection) override {
     nodes_ = choose_all(injection, settings_.nodes);
@@ -43,17 +25,20 @@ class Stop final : public FaultEffect {
   void end(Injection& injection) override { again(injection); }
 
  private:
-  StopSettings settings_;
   std::vector<NodeId> nodes_;  ///< that have yet to end
 };
 
 }  // namespace
 
 FaultKind stop_kind() {
+  static const OptionTable options(
+      "stop", {nodes_option<StopSettings>(),
+               option("grace", &StopSettings::grace,
+                      "Time from the shutdown signal until the process exits. It counts towards `restart_after`.")});
   return {
       "stop",          "Shut processes down gracefully. Brokers first transfer partition leadership to other replicas.",
-      &stop_options(), "nodes",
-      "restart_after", [] { return std::unique_ptr<FaultEffect>(new Stop()); }};
+      &options,        "nodes",
+      "restart_after", make_effect<Stop>};
 }
 
 }  // namespace wavetank::faults

@@ -5,9 +5,6 @@
 #include "faults/message_match.h"
 
 namespace wavetank::faults {
-
-FaultKind throttle_kind();
-
 namespace {
 
 struct ThrottleSettings : MessageMatch {
@@ -16,23 +13,10 @@ struct ThrottleSettings : MessageMatch {
   Duration longest = 10_s;
 };
 
-const OptionTable& throttle_options() {
-  static const OptionTable table(
-      "throttle",
-      match_options<ThrottleSettings>({
-          option("rate", &ThrottleSettings::rate, "Message rate allowed per receiving node, such as 5/s.")
-              .must_be_given(),
-          option("burst", &ThrottleSettings::burst, "Number of messages that may pass at once after an idle period."),
-          option("longest", &ThrottleSettings::longest, "Drop a message that would queue for longer than this."),
-      }));
-  return table;
-}
-
-class Throttle final : public FaultEffect {
+class Throttle final : public EffectOn<ThrottleSettings> {
  public:
-  void* settings() override { return &settings_; }
   void check(SettingsCheck& check) const override {
-    check_match(settings_, check);
+    settings_.check(check);
     if (settings_.rate.per_hour == 0)
       check.mistake("rate", "`rate` must be greater than 0; use `drop` to block all messages");
     if (settings_.burst == 0 || settings_.burst > kMostBurst)
@@ -56,16 +40,22 @@ class Throttle final : public FaultEffect {
     return *wait == 0_s ? RuleAction{} : RuleAction{Action::kDelay, *wait};
   }
 
-  ThrottleSettings settings_;
   std::map<NodeId, LeakyQueue> queues_;
 };
 
 }  // namespace
 
 FaultKind throttle_kind() {
-  return {"throttle", "Limit the rate of messages to a node; excess messages queue.", &throttle_options(), "link",
-          "for",      [] {
-            return std::unique_ptr<FaultEffect>(new Throttle()); }};
+  static const OptionTable options(
+      "throttle",
+      match_options<ThrottleSettings>({
+          option("rate", &ThrottleSettings::rate, "Message rate allowed per receiving node, such as 5/s.")
+              .must_be_given(),
+          option("burst", &ThrottleSettings::burst, "Number of messages that may pass at once after an idle period."),
+          option("longest", &ThrottleSettings::longest, "Drop a message that would queue for longer than this."),
+      }));
+  return {"throttle",           "Limit the rate of messages to a node; excess messages queue.", &options, "link", "for",
+          make_effect<Throttle>};
 }
 
 }  // namespace wavetank::faults
