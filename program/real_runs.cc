@@ -23,6 +23,7 @@
 #include "cli/shrinking.h"
 #include "env/escape.h"
 #include "io/output_file.h"
+#include "io/programs.h"
 #include "real/host/prerequisites.h"
 #include "real/job/experiment.h"
 #include "real/job/prediction.h"
@@ -94,9 +95,8 @@ std::optional<real::KafkaInstallation> check_machine(const RealRequest& request)
   if (!java) missing.push_back(java.error());
   Result<real::KafkaInstallation> kafka = real::find_kafka(request.kafka_home);
   if (!kafka) missing.push_back(kafka.error());
-  const char* const path = std::getenv("PATH");
   if (request.isolated &&
-      real::find_program("ip", fmt::format("{}:/usr/sbin:/sbin", path != nullptr ? path : "")).empty())
+      io::find_program("ip", fmt::format("{}:/usr/sbin:/sbin", io::environment_variable("PATH"))).empty())
     missing.push_back({ErrorCode::kInvalid, "a real run needs the program `ip`", "sudo apt-get install iproute2"});
   if (request.isolated && ::access("/etc/hosts", F_OK) != 0)
     missing.push_back({ErrorCode::kInvalid, "a real run needs the file /etc/hosts", "sudo apt-get install netbase"});

@@ -16,6 +16,7 @@
 #include "env/escape.h"
 #include "io/descriptor.h"
 #include "io/output_file.h"
+#include "io/programs.h"
 #include "real/run/virtual_time.h"
 #include "wavetank/hash.h"
 
@@ -145,7 +146,7 @@ void archive_flink_classes(const FlinkInstallation& flink, const RealOptions& op
 Result<FlinkInstallation> find_flink(const std::string& version) {
   const Result<std::string> java = find_java();
   if (!java) return tl::unexpected(java.error());
-  if (find_program("javac", java_tools(*java)).empty())
+  if (io::find_program("javac", java_tools(*java)).empty())
     return missing_piece(fmt::format("a Flink job needs a JDK, and {} has no `javac`", *java),
                          "sudo apt-get install default-jdk-headless");
   const std::string hint =

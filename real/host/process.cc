@@ -14,6 +14,7 @@
 #include <cstdio>
 #include <cstring>
 
+#include "io/programs.h"
 #include "real/host/network.h"
 
 namespace wavetank::real {
@@ -76,10 +77,9 @@ HostProcess::HostProcess(const Sandbox& sandbox, const Network& network, HostLoo
   for (std::vector<std::string>* texts : {&command_.arguments, &command_.env})
     for (std::string& text : *texts) text = expand_variables(text, variables);
   // Kafka Streams keeps its state in Java's temporary folder by default.
-  const char* const java = std::getenv("JAVA_TOOL_OPTIONS");
   variables.insert(variables.end(), {"PYTHONUNBUFFERED=1", "TMPDIR=" + data + ".tmp",
                                      fmt::format(R"(JAVA_TOOL_OPTIONS={} -Djava.io.tmpdir="{}.tmp")",
-                                                 java != nullptr ? java : "", data)});
+                                                 io::environment_variable("JAVA_TOOL_OPTIONS"), data)});
   command_.env.insert(command_.env.begin(), variables.begin(), variables.end());
   log_ = io::Descriptor(::open((data + ".log").c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600));
   std::array<int, 2> pipe{};

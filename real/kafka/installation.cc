@@ -7,10 +7,10 @@
 #include <algorithm>
 #include <cstdlib>
 #include <filesystem>
-#include <sstream>
 
 #include "env/escape.h"
 #include "io/output_file.h"
+#include "io/programs.h"
 #include "real/host/sandbox.h"
 #include "wavetank/hash.h"
 
@@ -27,14 +27,9 @@ constexpr std::string_view kMavenPom = R"(<project xmlns="http://maven.apache.or
 </project>
 )";
 
-std::string variable(const char* name) {
-  const char* const value = std::getenv(name);
-  return value != nullptr ? value : "";
-}
-
 std::filesystem::path cached_kafka() { return cache_folder() / fmt::format("kafka-{}", kInstalledKafka); }
 
-bool has_maven() { return !find_program("mvn", variable("PATH")).empty(); }
+bool has_maven() { return !io::find_program("mvn").empty(); }
 
 /// From the file `release` of its installation; 0 if that is unknown.
 int java_version(const std::string& java) {
@@ -53,8 +48,8 @@ tl::unexpected<Error> missing_piece(std::string message, std::string hint) {
 }
 
 std::filesystem::path cache_folder() {
-  const std::string cache = variable("XDG_CACHE_HOME");
-  return std::filesystem::path(cache.empty() ? variable("HOME") + "/.cache" : cache) / "wavetank";
+  const std::string cache = io::environment_variable("XDG_CACHE_HOME");
+  return std::filesystem::path(cache.empty() ? io::environment_variable("HOME") + "/.cache" : cache) / "wavetank";
 }
 
 std::vector<std::string> jars_in(const std::string& folder) {
@@ -66,18 +61,9 @@ std::vector<std::string> jars_in(const std::string& folder) {
   return jars;
 }
 
-std::string find_program(const std::string& name, const std::string& path) {
-  std::istringstream folders(path);
-  for (std::string folder; std::getline(folders, folder, ':');)
-    if (const std::filesystem::path program = std::filesystem::path(folder) / name;
-        ::access(program.c_str(), X_OK) == 0)
-      return std::filesystem::absolute(program);
-  return {};
-}
-
 Result<std::string> find_java() {
-  const std::string home = variable("JAVA_HOME");
-  const std::string java = find_program("java", home.empty() ? variable("PATH") : home + "/bin");
+  const std::string home = io::environment_variable("JAVA_HOME");
+  const std::string java = io::find_program("java", home.empty() ? io::environment_variable("PATH") : home + "/bin");
   const std::string hint = "sudo apt-get install default-jre-headless";
   if (java.empty())
     return missing_piece(home.empty() ? "Kafka needs Java, and there is no `java` on the PATH"
@@ -94,7 +80,7 @@ Result<KafkaInstallation> find_kafka(std::string home) {
       "{}wavetank test --install-kafka\nor unpack Apache Kafka 4, and name its folder with --kafka-home or KAFKA_HOME",
       has_maven() ? "" : "sudo apt-get install maven\n");
   std::error_code error;
-  if (home.empty()) home = variable("KAFKA_HOME");
+  if (home.empty()) home = io::environment_variable("KAFKA_HOME");
   if (home.empty() && std::filesystem::exists(cached_kafka() / "libs", error)) home = cached_kafka();
   if (home.empty()) return missing_piece("a real run needs Kafka", hint);
   KafkaInstallation found{.libraries = std::filesystem::absolute(home) / "libs"};

@@ -23,8 +23,6 @@ struct KafkaInstallation {
 Result<KafkaInstallation> find_kafka(std::string home);
 /// In JAVA_HOME, or else on the PATH. Fails if it is older than Kafka needs.
 Result<std::string> find_java();
-/// The first program of this name in the folders of `path`, which are separated by colons; "" if there is none.
-std::string find_program(const std::string& name, const std::string& path);
 
 /// A folder for KafkaInstallation::prepared in the user's cache; "" if it cannot be created.
 std::string prepared_folder(const KafkaInstallation& kafka);

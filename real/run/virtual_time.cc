@@ -7,6 +7,7 @@
 #include <cstdlib>
 
 #include "env/check.h"
+#include "io/programs.h"
 #include "real/host/virtual_network.h"
 #include "real/run/machines.h"
 #include "supervisor/supervisor.h"
@@ -32,8 +33,8 @@ BOOST_DESCRIBE_STRUCT(SupervisedReply, (), (value, trace))
 /// Removes the variables that differ between two commands of one shell, and the caches that a first run would write.
 void steady_environment() {
   for (const char* name : {"_", "OLDPWD", "PWD", "SHLVL"}) ::unsetenv(name);
-  const char* const java = std::getenv("JAVA_TOOL_OPTIONS");
-  ::setenv("JAVA_TOOL_OPTIONS", fmt::format("-XX:-UsePerfData {}", java != nullptr ? java : "").c_str(), 1);
+  ::setenv("JAVA_TOOL_OPTIONS",
+           fmt::format("-XX:-UsePerfData {}", io::environment_variable("JAVA_TOOL_OPTIONS")).c_str(), 1);
   ::setenv("PYTHONDONTWRITEBYTECODE", "1", 1);
 }
 

@@ -10,6 +10,7 @@
 
 #include "faults/injector.h"
 #include "faults/rolling_deploy.h"
+#include "io/programs.h"
 #include "real/progress/exits.h"
 #include "real/run/finish.h"
 #include "real/run/machines.h"
@@ -365,9 +366,8 @@ class Campaign {
 /// A campaign restarts the application often, and a JVM spends much of its start on optimising and verifying its code.
 /// The user's own options come later, and so take precedence.
 void start_jvms_quickly() {
-  const char* const own = std::getenv("JAVA_TOOL_OPTIONS");
   const std::string options = "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote ";
-  ::setenv("JAVA_TOOL_OPTIONS", (options + (own != nullptr ? own : "")).c_str(), 1);
+  ::setenv("JAVA_TOOL_OPTIONS", (options + io::environment_variable("JAVA_TOOL_OPTIONS")).c_str(), 1);
 }
 
 Result<Bytes> in_campaign(const SearchContext& context, ClusterShape shape, uint64_t seed,

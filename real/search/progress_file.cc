@@ -12,6 +12,7 @@
 #include <sstream>
 
 #include "io/output_file.h"
+#include "io/programs.h"
 #include "real/application/spec.h"
 #include "real/kafka/installation.h"
 #include "scenarios/text/reader.h"
@@ -103,8 +104,7 @@ class CodeHash {
 
 /// Of the inherited variable and of the command's own, whose parts are separated by colons.
 std::vector<std::filesystem::path> paths_in_variable(const Command& command, const std::string& name) {
-  const char* const inherited = std::getenv(name.c_str());
-  std::string text = inherited != nullptr ? inherited : "";
+  std::string text = io::environment_variable(name.c_str());
   for (const std::string& each : command.env)
     if (each.starts_with(name + "=")) text += ":" + each.substr(name.size() + 1);
   std::vector<std::filesystem::path> paths;
@@ -174,10 +174,9 @@ std::string fingerprint_of(const Experiment& experiment) {
       hash.add(input.file);
     }
   }
-  const char* const path = std::getenv("PATH");
   for (const RoleSetup& role : experiment.setup().roles) {
     if (role.command.arguments.empty()) continue;
-    hash.add(find_program(role.command.arguments.front(), path != nullptr ? path : ""));
+    hash.add(io::find_program(role.command.arguments.front()));
     hash.add_named(fmt::format(". {}", fmt::join(role.command.arguments, " ")), role.command.directory);
   }
   const std::string text = scenarios::write_scenario(scenario, std::filesystem::absolute(scenario.path).parent_path());

@@ -1,21 +1,16 @@
-// Boost.Graph writes the graph, Graphviz places it; only the places are taken, so that no foreign text enters a page.
+// Graphviz places the graph; only the places are taken, so that no foreign text enters a page.
 #include "reports/page/graph_layout.h"
 
 #include <fmt/format.h>
-#include <spawn.h>
-#include <sys/wait.h>
+#include <sys/mman.h>
 #include <unistd.h>
 
 #include <algorithm>
-#include <array>
-#include <boost/graph/adjacency_list.hpp>
-#include <boost/graph/graphviz.hpp>
-#include <cerrno>
-#include <cstdio>
 #include <map>
 #include <sstream>
 
-extern char** environ;
+#include "io/descriptor.h"
+#include "io/programs.h"
 
 namespace wavetank::reports {
 namespace {
@@ -37,37 +32,18 @@ double width_of(const std::vector<std::string>& lines) {
 }
 double height_of(const std::vector<std::string>& lines) { return static_cast<double>(lines.size()) * kLinePixels + 16; }
 
-/// What `program` writes when it reads `input`; nothing when it cannot be run or fails.
-std::optional<std::string> answer_of(std::array<const char*, 3> program, const std::string& input) {
-  std::FILE* given = std::tmpfile();
-  if (!given) return std::nullopt;
-  std::array<int, 2> pipe{};
-  const bool ready = std::fwrite(input.data(), 1, input.size(), given) == input.size() && std::fflush(given) == 0 &&
-                     ::lseek(::fileno(given), 0, SEEK_SET) == 0 && ::pipe2(pipe.data(), 0) == 0;
-  if (!ready) return std::fclose(given), std::nullopt;
-  posix_spawn_file_actions_t actions;
-  ::posix_spawn_file_actions_init(&actions);
-  ::posix_spawn_file_actions_adddup2(&actions, ::fileno(given), STDIN_FILENO);
-  ::posix_spawn_file_actions_adddup2(&actions, pipe[1], STDOUT_FILENO);
-  ::posix_spawn_file_actions_addclose(&actions, pipe[0]);
-  ::posix_spawn_file_actions_addopen(&actions, STDERR_FILENO, "/dev/null", 1, 0);
-  std::array<char*, 3> arguments{const_cast<char*>(program[0]), const_cast<char*>(program[1]), nullptr};
-  pid_t process = 0;
-  const bool started = ::posix_spawnp(&process, program[0], &actions, nullptr, arguments.data(), environ) == 0;
-  ::posix_spawn_file_actions_destroy(&actions);
-  std::fclose(given);
-  ::close(pipe[1]);
-  std::string answer;
-  std::array<char, 4096> chunk;
-  for (ssize_t count = 0; started && (count = ::read(pipe[0], chunk.data(), chunk.size())) != 0;) {
-    if (count < 0 && errno != EINTR) break;
-    if (count > 0) answer.append(chunk.data(), static_cast<size_t>(count));
-  }
-  ::close(pipe[0]);
-  int status = -1;
-  while (started && ::waitpid(process, &status, 0) < 0 && errno == EINTR) {
-  }
-  return started && WIFEXITED(status) && WEXITSTATUS(status) == 0 ? std::optional(answer) : std::nullopt;
+/// The output of `dot -Tplain`; nothing if it cannot be run or fails.
+std::optional<std::string> run_dot(const std::string& graph) {
+  const io::Descriptor input(::memfd_create("graph", MFD_CLOEXEC));
+  const io::Descriptor output(::memfd_create("layout", MFD_CLOEXEC));
+  const io::Descriptor errors(::memfd_create("errors", MFD_CLOEXEC));
+  if (!output || !errors || ::pwrite(input.number(), graph.data(), graph.size(), 0) != std::ssize(graph))
+    return std::nullopt;
+  const pid_t dot = io::start_program({"dot", "-Tplain"}, {input.number(), output.number(), errors.number()});
+  if (dot < 0 || !io::wait_for_program(dot)) return std::nullopt;
+  std::string plain(static_cast<size_t>(::lseek(output.number(), 0, SEEK_END)), '\0');
+  if (::pread(output.number(), plain.data(), plain.size(), 0) != std::ssize(plain)) return std::nullopt;
+  return plain;
 }
 
 /// Reads what `dot -Tplain` writes: lines of words, in inches, the origin at the bottom left.
@@ -150,32 +126,21 @@ class Plain {
 }  // namespace
 
 std::string to_dot(const PlainGraph& graph) {
-  // Bidirectional, since g++ 12 takes the iterator over edges of other graphs for uninitialised.
-  using Graph = boost::adjacency_list<boost::vecS, boost::vecS, boost::bidirectionalS, boost::no_property,
-                                      boost::property<boost::edge_index_t, size_t>>;
-  Graph boxes(graph.boxes.size());
-  for (size_t i = 0; i < graph.edges.size(); ++i) boost::add_edge(graph.edges[i].from, graph.edges[i].to, i, boxes);
-  const auto index = boost::get(boost::edge_index, boxes);
-  std::ostringstream text;
-  boost::write_graphviz(
-      text, boxes,
-      [&](std::ostream& out, size_t box) {
-        out << fmt::format("[label=\"\",width={:.3f},height={:.3f}]", width_of(graph.boxes[box]) / kPixelsPerInch,
-                           height_of(graph.boxes[box]) / kPixelsPerInch);
-      },
-      [&](std::ostream& out, const auto& edge) {
-        // Only its length matters here: the page writes the words.
-        const std::string& label = graph.edges[index[edge]].label;
-        if (!label.empty()) out << fmt::format("[label=\"{}\"]", std::string(characters_in(label), 'x'));
-      },
-      [](std::ostream& out) {
-        out << "rankdir=LR;\nranksep=0.5;\nnodesep=0.3;\nnode [shape=box,fixedsize=true];\nedge [fontsize=12];\n";
-      });
-  return text.str();
+  std::string text =
+      "digraph G {\nrankdir=LR;\nranksep=0.5;\nnodesep=0.3;\nnode [shape=box,fixedsize=true];\nedge [fontsize=12];\n";
+  for (size_t box = 0; box < graph.boxes.size(); ++box)
+    text += fmt::format("{}[label=\"\",width={:.3f},height={:.3f}];\n", box,
+                        width_of(graph.boxes[box]) / kPixelsPerInch, height_of(graph.boxes[box]) / kPixelsPerInch);
+  for (const auto& edge : graph.edges) {
+    // Only the label's length matters here: the page writes the words.
+    const std::string label(characters_in(edge.label), 'x');
+    text += fmt::format("{}->{} {};\n", edge.from, edge.to, label.empty() ? "" : fmt::format("[label=\"{}\"]", label));
+  }
+  return text + "}\n";
 }
 
 std::optional<GraphLayout> lay_out(const PlainGraph& graph) {
-  const std::optional<std::string> plain = answer_of({"dot", "-Tplain", nullptr}, to_dot(graph));
+  const std::optional<std::string> plain = run_dot(to_dot(graph));
   return plain ? Plain(graph, *plain).read() : std::nullopt;
 }
 

@@ -4,8 +4,6 @@
 #include <fcntl.h>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
-#include <spawn.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -15,7 +13,9 @@
 #include <cstdlib>
 #include <cstring>
 #include <filesystem>
+#include <utility>
 
+#include "io/programs.h"
 #include "verify/sources/descriptor.h"
 
 namespace wavetank::verify {
@@ -55,7 +55,13 @@ class DuckDbProcess final : public event_files::ByteStream {
         "SET autoinstall_known_extensions=false; SET memory_limit='{}B'; SET temp_directory={}; {}\n{}\n;\n",
         std::max(options_.memory / 2, kLeastMemory), sql_text(directory_), script.setup, script.sql);
     if (Result<void> written = write_temporary(*input, text, 0, options_.temp_dir); !written) return written;
-    return spawn({input->number(), write_end.number(), errors_.number()}, script);
+    const char* const mode = script.selects_json ? "-list" : "-jsonlines";
+    // Times without a zone are UTC, whatever the machine's zone is.
+    process_ = io::start_program(
+        {"env", "TZ=UTC", options_.duckdb, "-init", "/dev/null", "-batch", "-bail", mode, "-noheader"},
+        {input->number(), write_end.number(), errors_.number()}, script.shared);
+    if (process_ < 0) return system_failure(errno);
+    return {};
   }
 
   Result<size_t> read(std::span<char> out) override {
@@ -84,31 +90,10 @@ class DuckDbProcess final : public event_files::ByteStream {
                       fmt::format("cannot start {}: {}", options_.duckdb, std::strerror(error)));
   }
 
-  Result<void> spawn(const std::array<int, 3>& standard, const DuckDbScript& script) {
-    posix_spawn_file_actions_t actions;
-    posix_spawn_file_actions_init(&actions);
-    for (size_t i = 0; i < standard.size(); ++i)
-      posix_spawn_file_actions_adddup2(&actions, standard[i], static_cast<int>(i));
-    for (const int descriptor : script.shared) posix_spawn_file_actions_adddup2(&actions, descriptor, descriptor);
-    // Times without a zone are UTC, whatever the machine's zone is.
-    std::vector<std::string> words{"env",       "TZ=UTC", options_.duckdb, "-init",
-                                   "/dev/null", "-batch", "-bail",         script.selects_json ? "-list" : "-jsonlines",
-                                   "-noheader"};
-    std::vector<char*> arguments;
-    for (std::string& word : words) arguments.push_back(word.data());
-    arguments.push_back(nullptr);
-    const int error = ::posix_spawnp(&process_, "env", &actions, nullptr, arguments.data(), environ);
-    posix_spawn_file_actions_destroy(&actions);
-    if (error == 0) return {};
-    process_ = 0;
-    return system_failure(error);
-  }
-
   /// Whether the program succeeded.
   bool wait() {
-    while (process_ > 0 && ::waitpid(process_, &status_, 0) < 0 && errno == EINTR) continue;
-    process_ = 0;
-    return status_ == 0;
+    if (process_ > 0) succeeded_ = io::wait_for_program(std::exchange(process_, 0));
+    return succeeded_;
   }
 
   const Options& options_;
@@ -117,7 +102,7 @@ class DuckDbProcess final : public event_files::ByteStream {
   Descriptor output_;
   Descriptor errors_;
   pid_t process_ = 0;
-  int status_ = 0;
+  bool succeeded_ = false;
 };
 
 }  // namespace
@@ -144,16 +129,8 @@ std::string read_parquet(const std::vector<std::string>& paths) {
 }
 
 Result<void> find_duckdb(const Options& options) {
-  const char* const variable = std::getenv("PATH");
-  std::string_view directories = variable == nullptr ? "" : variable;
-  const auto runs = [](const std::string& path) { return file_size(path) && ::access(path.c_str(), X_OK) == 0; };
   const bool is_path = options.duckdb.find('/') != std::string::npos;
-  if (is_path && runs(options.duckdb)) return {};
-  while (!is_path && !directories.empty()) {
-    const std::string_view directory = directories.substr(0, directories.find(':'));
-    if (runs(fmt::format("{}/{}", directory, options.duckdb))) return {};
-    directories.remove_prefix(std::min(directories.size(), directory.size() + 1));
-  }
+  if (!io::find_program(options.duckdb, is_path ? "." : io::environment_variable("PATH")).empty()) return {};
   return event_files::invalid(
       fmt::format("--sql and Parquet files need DuckDB, but the program '{}' was not found", options.duckdb),
       "install it with `pip install duckdb-cli` or from https://duckdb.org/install, or pass its path as --duckdb");

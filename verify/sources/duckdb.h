@@ -27,10 +27,10 @@ Result<event_files::StreamPointer> run_duckdb(const DuckDbScript& script, const 
 
 /// A table function that reads exactly these files: no name is a pattern, and no folder's name becomes a column.
 std::string read_parquet(const std::vector<std::string>& paths);
-/// A string literal.
 /// The path under which DuckDB opens a descriptor of this process.
 std::string path_for_duckdb(int descriptor);
 
+/// A string literal.
 std::string sql_text(std::string_view text);
 /// A quoted identifier.
 std::string sql_name(std::string_view name);
