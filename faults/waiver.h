@@ -13,4 +13,7 @@ namespace wavetank::faults {
 /// invariant, and a `count` of 0 is left out.
 std::string waiver_text(std::string_view part, std::string_view reason, uint64_t count = 0);
 
+/// Withdraws the verdict and its evidence. The summary stays.
+void waive_finding(Finding& finding, const std::string& reason);
+
 }  // namespace wavetank::faults

@@ -288,8 +288,10 @@ void RealRuns::keep_brokers(bool keep) {
 
 scenarios::SuiteOptions RealRuns::suite_options(const RealBatch& batch) const {
   scenarios::SuiteOptions options{.seeds = batch.seeds, .chosen_seeds = batch.chosen_seeds};
-  if (!batch.preparatory)
-    std::tie(options.shard, options.shards) = std::pair(request_.shard.index, request_.shard.count);
+  if (!batch.preparatory) {
+    options.shard = request_.shard.index;
+    options.shards = request_.shard.count;
+  }
   options.jobs = jobs_for(batch);
   options.max_fail = batch.max_fail;
   options.watchdog = timeout_;

@@ -8,6 +8,7 @@
 #include <cmath>
 
 #include "real/application/schema_registry.h"
+#include "real/kafka/wire.h"
 
 namespace wavetank::real {
 namespace {
@@ -17,17 +18,6 @@ constexpr int kDeepestProtobuf = 32;
 constexpr uint64_t kLargestFieldNumber = 10'000;
 
 bool has_registry_prefix(std::string_view value) { return value.size() > kRegistryPrefix && value.front() == '\0'; }
-
-std::optional<uint64_t> take_protobuf_varint(std::string_view& bytes) {
-  uint64_t number = 0;
-  for (int shift = 0; shift < 64 && !bytes.empty(); shift += 7) {
-    const auto byte = static_cast<uint8_t>(bytes.front());
-    bytes.remove_prefix(1);
-    number |= static_cast<uint64_t>(byte & 0x7f) << shift;
-    if (byte < 0x80) return number;
-  }
-  return std::nullopt;
-}
 
 /// The wire format does not tell a float from a fixed-size integer, but few integers are floats of a usual size.
 FieldValue fixed_size_number(std::string_view bytes) {
@@ -45,7 +35,7 @@ std::optional<Fields> protobuf_message(std::string_view bytes, int depth);
 std::optional<Fields> take_protobuf_value(std::string_view& bytes, uint64_t wire_type, int depth) {
   constexpr uint64_t kVarint = 0, kFixed64 = 1, kDelimited = 2, kFixed32 = 5;
   std::optional<uint64_t> number;
-  if (wire_type == kVarint || wire_type == kDelimited) number = take_protobuf_varint(bytes);
+  if (wire_type == kVarint || wire_type == kDelimited) number = take_varint(bytes);
   if (wire_type == kFixed64 || wire_type == kFixed32) number = wire_type == kFixed64 ? 8 : 4;
   if (!number) return std::nullopt;
   if (wire_type == kVarint)
@@ -63,7 +53,7 @@ std::optional<Fields> take_protobuf_value(std::string_view& bytes, uint64_t wire
 std::optional<Fields> protobuf_message(std::string_view bytes, int depth) {
   std::map<uint64_t, std::vector<Fields>> by_number;
   while (!bytes.empty()) {
-    const uint64_t tag = take_protobuf_varint(bytes).value_or(0);
+    const uint64_t tag = take_varint(bytes).value_or(0);
     std::optional<Fields> value = take_protobuf_value(bytes, tag & 7, depth);
     if (!value || tag >> 3 == 0 || tag >> 3 > kLargestFieldNumber) return std::nullopt;
     by_number[tag >> 3].push_back(std::move(*value));
@@ -82,8 +72,8 @@ std::optional<Fields> protobuf_value(std::string_view value) {
   if (!has_registry_prefix(value)) return protobuf_message(value, 0);
   value.remove_prefix(kRegistryPrefix);
   std::string type;
-  for (uint64_t left = take_protobuf_varint(value).value_or(UINT64_MAX) / 2; left > 0; --left) {
-    const std::optional<uint64_t> index = take_protobuf_varint(value);
+  for (uint64_t left = take_varint(value).value_or(UINT64_MAX) / 2; left > 0; --left) {
+    const std::optional<uint64_t> index = take_varint(value);
     if (!index) return std::nullopt;
     type += fmt::format("#{}", *index / 2);
   }

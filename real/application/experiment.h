@@ -10,7 +10,8 @@
 namespace wavetank::real {
 
 using InputPlace = std::pair<TopicPartition, int64_t>;
-/// By reference and record: the input of each result. Each partition has the same records in every run.
+/// The input record behind each result, indexed by reference output and then by result. These places are valid in every
+/// run, because a partition always gets the same records.
 using ReferenceOrigins = std::vector<std::vector<InputPlace>>;
 
 struct ApplicationRun {

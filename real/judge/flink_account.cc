@@ -8,6 +8,7 @@
 #include <map>
 #include <utility>
 
+#include "faults/waiver.h"
 #include "real/cause/story.h"
 #include "real/record/flink_events.h"
 
@@ -146,14 +147,6 @@ std::string processing_time_doubt(const std::vector<FlinkEvent>& events) {
   return {};
 }
 
-void waive_for_flink(Finding& finding, const std::string& doubt) {
-  finding = {.invariant = finding.invariant,
-             .sentence = finding.sentence,
-             .verdict = Verdict::kWaived,
-             .summary = finding.summary,
-             .waivers = {doubt}};
-}
-
 /// Kubernetes and YARN tell Flink that a TaskManager has ended. Only their configurations get this setting.
 void doubt_restart_attempts(const Record& record, const std::vector<FlinkEvent>& events, scenarios::RunResult& run) {
   const auto is_managed = [](const std::string& key) {
@@ -168,9 +161,9 @@ void doubt_restart_attempts(const Record& record, const std::vector<FlinkEvent>&
     return;
   for (Finding& finding : run.findings)
     if (finding.invariant == "convergence")
-      waive_for_flink(finding,
-                      "the job used up its restart attempts before this standalone cluster had declared the "
-                      "TaskManager dead; Kubernetes and YARN notice that sooner");
+      faults::waive_finding(finding,
+                            "the job used up its restart attempts before this standalone cluster had declared the "
+                            "TaskManager dead; Kubernetes and YARN notice that sooner");
 }
 
 }  // namespace
@@ -204,7 +197,7 @@ void doubt_flink_input(const Record& record, const std::vector<DamagedResult>& d
   if (doubt.empty() && !damaged.empty()) doubt = processing_time_doubt(events);
   for (Finding& finding : run.findings)
     if (!doubt.empty() && (finding.verdict == Verdict::kViolated || record.first_fault() == Time::never()))
-      waive_for_flink(finding, doubt);
+      faults::waive_finding(finding, doubt);
 }
 
 }  // namespace wavetank::real

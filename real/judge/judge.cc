@@ -12,6 +12,7 @@
 #include "env/check.h"
 #include "faults/judge.h"
 #include "faults/recovery_outage.h"
+#include "faults/waiver.h"
 #include "real/cause/cause.h"
 #include "real/judge/account.h"
 #include "real/judge/client_facts.h"
@@ -146,13 +147,9 @@ void note_virtual_time(const scenarios::Scenario& scenario, const Record& record
                          (finding.invariant == "recovery-time" && (recovery.max || recovery.calm));
     const bool narrow = finding.verdict == Verdict::kViolated && std::ranges::count(broken, finding.invariant) == 0;
     if (!limited || (finding.verdict != Verdict::kHolds && !narrow)) continue;
-    finding = {.invariant = finding.invariant,
-               .sentence = finding.sentence,
-               .verdict = Verdict::kWaived,
-               .summary = finding.summary,
-               .waivers = {fmt::format(
-                   "virtual time cannot show that a limit on a time is {}; check it without --deterministic",
-                   narrow ? "missed by less than a second" : "met")}};
+    faults::waive_finding(
+        finding, fmt::format("virtual time cannot show that a limit on a time is {}; check it without --deterministic",
+                             narrow ? "missed by less than a second" : "met"));
   }
 }
 
@@ -196,11 +193,7 @@ void excuse_power_failure(const Record& record, scenarios::RunResult& run) {
   const std::string reason = "every broker lost unsynced writes in a power failure, which Kafka does not survive";
   for (Finding& finding : run.findings)
     if (finding.verdict == Verdict::kViolated || finding.verdict == Verdict::kHolds)
-      finding = {.invariant = finding.invariant,
-                 .sentence = finding.sentence,
-                 .verdict = Verdict::kWaived,
-                 .summary = finding.summary,
-                 .waivers = {reason}};
+      faults::waive_finding(finding, reason);
   if (run.real) run.real->cause.reset();
   run.trouble = "The application is not to blame: " + reason + ".\nUse three brokers, and cut the power of one.\n";
 }

@@ -16,14 +16,9 @@ constexpr int64_t kControlBatch = 0x20;
 constexpr int64_t kBatchCompression = 0x07;
 
 std::optional<int64_t> take_zigzag(std::string_view& bytes) {
-  uint64_t number = 0;
-  for (int shift = 0; shift < 64 && !bytes.empty(); shift += 7) {
-    const auto byte = static_cast<uint8_t>(bytes.front());
-    bytes.remove_prefix(1);
-    number |= uint64_t{byte & 0x7FU} << shift;
-    if (byte < 0x80) return static_cast<int64_t>(number >> 1) ^ -static_cast<int64_t>(number & 1);
-  }
-  return std::nullopt;
+  const std::optional<uint64_t> number = take_varint(bytes);
+  if (!number) return std::nullopt;
+  return static_cast<int64_t>(*number >> 1) ^ -static_cast<int64_t>(*number & 1);
 }
 
 /// A length and that many bytes. The length of a null is -1.

@@ -192,7 +192,8 @@ Survey KafkaAdmin::complete(Survey survey, const std::set<std::string>& groups, 
   const std::vector<int64_t> ends = end_offsets(uncommitted_, partitions);
   for (size_t i = 0; i < partitions.size(); ++i) {
     PartitionState& state = survey.partitions[i];
-    std::tie(state.stable, state.end) = std::pair(stable[i], stable[i] < 0 ? -1 : ends[i]);
+    state.stable = stable[i];
+    state.end = stable[i] < 0 ? -1 : ends[i];
     if (state.end < 0 && survey.outage.empty())
       survey.outage = fmt::format("the leader of {} does not answer", partition_name(state.partition));
   }

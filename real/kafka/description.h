@@ -19,7 +19,7 @@ class Describer {
   /// `bytes` follow the size prefix, and have at least an API key, a version and a correlation id. The time, the nodes
   /// and the treatment are left to the caller.
   Exchange request(std::string_view bytes);
-  /// Likewise, for the reply to `request`, which has the API key `key`.
+  /// Describes the reply to `request` in the same way. `key` is the API key of the request.
   Exchange reply(std::string_view bytes, int key, const Exchange& request);
 
   const Definitions& definitions() const { return definitions_; }

@@ -200,4 +200,15 @@ int64_t big_endian(std::string_view bytes) {
   return static_cast<int64_t>(value);
 }
 
+std::optional<uint64_t> take_varint(std::string_view& bytes) {
+  uint64_t number = 0;
+  for (int shift = 0; shift < 64 && !bytes.empty(); shift += 7) {
+    const auto byte = static_cast<uint8_t>(bytes.front());
+    bytes.remove_prefix(1);
+    number |= static_cast<uint64_t>(byte & 0x7f) << shift;
+    if (byte < 0x80) return number;
+  }
+  return std::nullopt;
+}
+
 }  // namespace wavetank::real

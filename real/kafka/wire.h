@@ -38,5 +38,7 @@ std::string framed(std::string_view content);
 std::string big_endian_bytes(int64_t number, uint32_t width);
 /// A signed big-endian integer of 1 to 8 bytes.
 int64_t big_endian(std::string_view bytes);
+/// Removes a base-128 integer from the start of `bytes`. Nothing if it is incomplete or too long.
+std::optional<uint64_t> take_varint(std::string_view& bytes);
 
 }  // namespace wavetank::real

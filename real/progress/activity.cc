@@ -21,10 +21,6 @@ bool is_commit(const Exchange& exchange) {
   return exchange.api == "OffsetCommit" || exchange.api == "TxnOffsetCommit" || exchange.api == "EndTxn";
 }
 
-Duration milliseconds_in(const Exchange& exchange, std::string_view field) {
-  return 1_ms * std::clamp<int64_t>(std::strtoll(exchange.field(field).c_str(), nullptr, 10), 0, INT32_MAX);
-}
-
 }  // namespace
 
 Activity::Activity(const RecordHeader& header)
@@ -150,7 +146,7 @@ void Activity::apply_fetch(const Exchange& exchange) {
     session.insert(partition);
     fetched_topics_.insert(entry.topic);
   }
-  const Duration max_wait = milliseconds_in(exchange, "MaxWaitMs");
+  const Duration max_wait = exchange.milliseconds("MaxWaitMs");
   for (const TopicPartition& partition : session) {
     process.reads[partition].at = exchange.at;
     process.reads[partition].max_wait = max_wait;
@@ -188,7 +184,7 @@ void Activity::apply_group_request(const Exchange& exchange) {
     process.joining.erase(exchange.group);
     return note(exchange.at, exchange.client, "left its group");
   }
-  group.session_timeout = milliseconds_in(exchange, "SessionTimeoutMs");
+  group.session_timeout = exchange.milliseconds("SessionTimeoutMs");
   process.joining.insert(exchange.group);
   if (!std::exchange(process.rebalancing, true)) note(exchange.at, exchange.client, "began to rebalance");
 }

@@ -136,7 +136,7 @@ class Activity {
   FlinkProgress flink_;
 };
 
-/// Evidence of any age.
+/// The span that admits all evidence up to `now`, however old.
 inline TimeSpan until(Time now) { return {Time{INT64_MIN / 2}, now}; }
 
 }  // namespace wavetank::real

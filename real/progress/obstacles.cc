@@ -30,8 +30,10 @@ NodeId reader_of(const Activity& activity, const TopicPartition& partition, Time
   int64_t furthest = INT64_MIN;
   for (NodeId node = 0; node < activity.nodes().size(); ++node)
     if (const Activity::Read* const read = activity.current_read(node, partition, period);
-        read != nullptr && read->position > furthest)
-      std::tie(reader, furthest) = std::pair(node, read->position);
+        read != nullptr && read->position > furthest) {
+      reader = node;
+      furthest = read->position;
+    }
   return reader;
 }
 

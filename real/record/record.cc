@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cstdlib>
 #include <map>
 
 namespace wavetank::real {
@@ -41,6 +42,10 @@ std::vector<const StoredRecord*> in_order_seen(const Stream& stream) {
 std::string Exchange::field(std::string_view name) const {
   const auto found = std::ranges::find(fields, name, &scenarios::ClientFact::name);
   return found == fields.end() ? "" : found->value;
+}
+
+Duration Exchange::milliseconds(std::string_view name) const {
+  return 1_ms * std::clamp<int64_t>(std::strtoll(field(name).c_str(), nullptr, 10), 0, INT32_MAX);
 }
 
 int16_t Exchange::any_error() const {

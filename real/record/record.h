@@ -80,6 +80,8 @@ struct Exchange {
 
   /// "" if the message does not have it.
   std::string field(std::string_view name) const;
+  /// A field that holds a timeout; 0s if it is missing.
+  Duration milliseconds(std::string_view name) const;
   /// That of the whole request, or else the first one of a partition; 0: none.
   int16_t any_error() const;
 };

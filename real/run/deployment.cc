@@ -108,8 +108,10 @@ const Survey& Deployment::survey(uint32_t in_sync) {
   });
   for (const PartitionState& position : topics_->positions())
     if (const auto state = std::ranges::find(survey.partitions, position.partition, &PartitionState::partition);
-        state != survey.partitions.end())
-      std::tie(state->read, state->data_end) = std::pair(position.read, position.data_end);
+        state != survey.partitions.end()) {
+      state->read = position.read;
+      state->data_end = position.data_end;
+    }
   const NodeId broker = setup_.roster.nodes_of("broker").front();
   for (const NodePlace& node : setup_.roster.nodes)
     if (site_.cluster.state(node.id) != NodeState::kUp || is_cut_off(node.id)) survey.absent.push_back(node.id);

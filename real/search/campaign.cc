@@ -298,13 +298,18 @@ class Campaign {
   void qualify(const faults::FaultPlan& plan, bool ran_dry, TrialOutcome& outcome) const {
     const std::optional<uint32_t> most_exits = context_.subject.scenario.expect.exits;
     for (size_t i = 0; i < plan.faults.size(); ++i)
-      if (const faults::LedgerEntry& fault = injector_->ledger()[i]; fault.touched == 0 && plan.faults[i].must_touch)
-        std::tie(outcome.state, outcome.reason) =
-            std::pair(State::kNoEffect, fault.started ? "it hit nothing" : fault.what);
-    if (ran_dry) std::tie(outcome.state, outcome.ran_dry) = std::pair(State::kNotTried, true);
-    if (most_exits && outcome.exits.size() > *most_exits)
-      std::tie(outcome.state, outcome.reason) =
-          std::pair(State::kFailed, "processes exited more often than `expect.exits`");
+      if (const faults::LedgerEntry& fault = injector_->ledger()[i]; fault.touched == 0 && plan.faults[i].must_touch) {
+        outcome.state = State::kNoEffect;
+        outcome.reason = fault.started ? "it hit nothing" : fault.what;
+      }
+    if (ran_dry) {
+      outcome.state = State::kNotTried;
+      outcome.ran_dry = true;
+    }
+    if (most_exits && outcome.exits.size() > *most_exits) {
+      outcome.state = State::kFailed;
+      outcome.reason = "processes exited more often than `expect.exits`";
+    }
   }
 
   /// Stops the input, waits until the application has finished, and enters the verdict.

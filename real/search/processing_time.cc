@@ -1,6 +1,7 @@
 // A replay is a burst. A Flink job has none among its runs without faults, because few failures need one.
 #include "real/search/processing_time.h"
 
+#include "faults/waiver.h"
 #include "real/application/spec.h"
 #include "real/judge/judge.h"
 #include "scenarios/run/assessment.h"
@@ -21,12 +22,9 @@ void doubt_processing_time(scenarios::Scenario scenario, SearchSettings settings
   if (judge_real(scenario, {&burst}, true).conclusion == scenarios::ScenarioResult::Conclusion::kPassed) return;
   for (Finding& finding : run.findings)
     if (finding.verdict == Verdict::kViolated && finding.invariant.ends_with("-once"))
-      finding = {.invariant = finding.invariant,
-                 .sentence = finding.sentence,
-                 .verdict = Verdict::kWaived,
-                 .summary = finding.summary,
-                 .waivers = {finding.summary + "; but a burst of input without a fault does not pass either, so the "
-                                               "results may depend on processing time"}};
+      faults::waive_finding(finding, finding.summary +
+                                         "; but a burst of input without a fault does not pass either, so the "
+                                         "results may depend on processing time");
   run.outcome = scenarios::outcome_of(run.findings);
   if (run.outcome == scenarios::Outcome::kHeld) run.real->cause.reset();
 }

@@ -77,10 +77,6 @@ double capacity_in(const Record& burst) {
   return last == sent ? 0 : static_cast<double>(flowing) / 2 / seconds_of(last - sent);
 }
 
-Duration milliseconds_of(const Exchange& exchange, std::string_view field) {
-  return 1_ms * std::clamp<int64_t>(std::strtoll(exchange.field(field).c_str(), nullptr, 10), 0, INT32_MAX);
-}
-
 Profile joint_profile(const Record& fault_free, const Record& burst, Duration failure_timeout) {
   const std::vector<RecordedNode>& nodes = fault_free.header.nodes;
   const Activity activity = Activity::replay(fault_free);
@@ -103,8 +99,8 @@ Profile joint_profile(const Record& fault_free, const Record& burst, Duration fa
   for (const TopicPartition& written : activity.written()) profile.restores |= names_changelog(written.topic);
   for (const Exchange& each : fault_free.exchanges) {
     if (each.api == "InitProducerId" && !each.transaction.empty())
-      profile.transaction_timeout = std::max(profile.transaction_timeout,
-                                             milliseconds_of(each, "TransactionTimeoutMs") + kOverdueTransactionCheck);
+      profile.transaction_timeout =
+          std::max(profile.transaction_timeout, each.milliseconds("TransactionTimeoutMs") + kOverdueTransactionCheck);
     if (each.api == "StreamsGroupHeartbeat") profile.unsupported_group = "Streams group";
     if (each.api == "ShareGroupHeartbeat") profile.unsupported_group = "share group";
     if (each.api.ends_with("OffsetCommit") && each.at > Time{} && profile.first_commit == 0_s)

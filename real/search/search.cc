@@ -260,7 +260,8 @@ class Search {
         context_.tell(fmt::format("Again with another seed: {} ({}).", trial.description, missed->reason));
         return single_run(token, index, tries + 1);
       }
-      std::tie(outcome.state, outcome.reason) = std::tie(missed->state, missed->reason);
+      outcome.state = missed->state;
+      outcome.reason = missed->reason;
     }
     if (outcome.state == State::kPassed) outcome.reason = allowed_duplicates_text(run.result);
     outcome.exits = run.result.real->exits;
@@ -293,7 +294,8 @@ class Search {
     const size_t index = outcome.trial;
     const State state = outcome.state;
     if (const auto run = runs_.find(token); run != runs_.end()) {
-      std::tie(run->second.trial, run->second.began) = std::pair(index, true);
+      run->second.trial = index;
+      run->second.began = true;
       failed_starts_.erase(run->second.shape);
       const Duration taken = scenarios::wall_clock() - std::exchange(run->second.since, scenarios::wall_clock());
       if (state == State::kPassed || state == State::kNoEffect) {
@@ -423,7 +425,8 @@ Result<SearchResult> search_for_failure(const SearchSubject& subject, SearchSett
   Result<SearchContext> context = open_search(subject, settings, standard_set_of(subject, settings));
   if (!context) return tl::unexpected(context.error());
   SearchResult& result = context->result;
-  settings.tell(fmt::format("Searching. The standard set has {} faults.", context->agenda.standard_count()));
+  settings.tell(
+      fmt::format("Searching. The standard set has {}.", quantity(context->agenda.standard_count(), "fault")));
   const bool with_outages = settings.options.deterministic && settings.longest_outage > 0_s;
   const bool combines_later = with_outages && std::exchange(context->options.combinations, false);
   Search search(*context);

@@ -31,7 +31,8 @@ void Shortcuts::note(const Exchange& exchange) {
   // Only a reply shows that the coordinator knows the member.
   if (exchange.member.empty() || !exchange.reply || exchange.treatment == Treatment::kRejected) return;
   const auto [known, added] = members_.try_emplace(exchange.member, Member{exchange, incarnation});
-  std::tie(known->second.seen, known->second.heard) = std::pair(exchange, exchange.at);
+  known->second.seen = exchange;
+  known->second.heard = exchange.at;
 }
 
 /// The order of the timeouts stays: whatever would come before the end of the session still does.

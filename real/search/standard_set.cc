@@ -245,7 +245,8 @@ class StandardSet {
     for (const std::string kind : {"kill", "stop", "pause"}) {
       Trial& trial = add(group_of(kind), fmt::format("a worker {} between steps, under a high rate", verb_of(kind)),
                          {signal(kind, {.at = kLead + 270_ms}, victim_)}, kSteady);
-      std::tie(trial.fast, trial.real_waiting) = std::pair(true, kind != "stop");
+      trial.fast = true;
+      trial.real_waiting = kind != "stop";
       if (kind == "pause") trial.shape = pair_;
     }
     add(kKills, "all workers are killed", {on_nodes("kill", {.at = kLead}, "kill", selector_of(role_), 1_s)}, kSteady);
@@ -410,7 +411,8 @@ class StandardSet {
 
   /// Most clients list offsets only for a partition that has no committed one.
   static void require_no_commit(Trial& trial) {
-    std::tie(trial.fresh, trial.step) = std::pair(true, "");
+    trial.fresh = true;
+    trial.step = "";
     trial.description += ", before the first commit";
   }
 
@@ -454,7 +456,8 @@ class StandardSet {
     for (const auto& [api, role] : kRoles) {
       if (profile_.step(api) == nullptr) continue;
       Fault loss{"loss", step_trigger(api, "", "brokers"), "kill", {{"nodes", {"here"}}}};
-      std::tie(loss.permanent, loss.trigger.since) = std::pair(true, kLead);
+      loss.permanent = true;
+      loss.trigger.since = kLead;
       add(kBrokers, fmt::format("{} is lost", role), {loss}, kLikely).shape = replicated;
     }
     add(kBrokers, "the brokers are restarted one after the other",
