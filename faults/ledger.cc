@@ -4,7 +4,6 @@
 #include <algorithm>
 
 namespace wavetank::faults {
-namespace {}  // namespace
 
 Ledger::Ledger(const FaultPlan& plan, History* history) : history_(history) {
   for (const Fault& fault : plan.faults) add(fault);

@@ -3,66 +3,32 @@
 
 #include <algorithm>
 #include <optional>
+#include <utility>
 
 namespace wavetank::faults {
-namespace {
-
-struct Span {
-  Time start;
-  Time end;
-};
-
-class Spans {
- public:
-  explicit Spans(const std::vector<Fault>& faults) : faults_(faults), known_(faults.size()) {}
-
-  void begin_with(const std::vector<LedgerEntry>& ledger) {
-    for (size_t i = 0; i < faults_.size(); ++i) {
-      if (ledger[i].started)
-        note(i, ledger[i].start);
-      else if (faults_[i].trigger.kind == Trigger::Kind::kTime)
-        note(i, Time{} + faults_[i].trigger.at);
-    }
-  }
-
-  /// Adds the faults whose cause is known; false if there was none.
-  bool follow() {
-    bool grown = false;
-    for (size_t i = 0; i < faults_.size(); ++i) {
-      const Trigger& trigger = faults_[i].trigger;
-      const bool at_start = trigger.kind == Trigger::Kind::kFaultStart;
-      if (known_[i] || (!at_start && trigger.kind != Trigger::Kind::kFaultEnd)) continue;
-      const auto cause =
-          std::find_if(faults_.begin(), faults_.end(), [&](const Fault& fault) { return fault.id == trigger.fault; });
-      const std::optional<Span>& span = known_[static_cast<size_t>(cause - faults_.begin())];
-      if (!span) continue;
-      note(i, (at_start ? span->start : span->end) + trigger.at);
-      grown = true;
-    }
-    return grown;
-  }
-
-  Time last_end() const {
-    Time last;
-    for (const auto& span : known_)
-      if (span) last = std::max(last, span->end);
-    return last;
-  }
-
- private:
-  void note(size_t i, Time start) { known_[i] = {start, start + faults_[i].lasting.value_or(Duration{})}; }
-
-  const std::vector<Fault>& faults_;
-  std::vector<std::optional<Span>> known_;
-};
-
-}  // namespace
 
 Time planned_end(const FaultPlan& plan, const std::vector<LedgerEntry>& ledger) {
-  Spans spans(plan.faults);
-  spans.begin_with(ledger);
-  while (spans.follow()) continue;
-  return spans.last_end();
+  const std::vector<Fault>& faults = plan.faults;
+  std::vector<std::optional<Time>> starts(faults.size());
+  const auto known_start = [&](size_t i) -> std::optional<Time> {
+    const Trigger& trigger = faults[i].trigger;
+    if (ledger[i].started) return ledger[i].start;
+    if (trigger.kind == Trigger::Kind::kTime) return Time{} + trigger.at;
+    if (!trigger.follows_fault()) return std::nullopt;
+    const auto cause = std::ranges::find(faults, trigger.fault, &Fault::id);
+    const std::optional<Time> start = starts[static_cast<size_t>(cause - faults.begin())];
+    if (!start) return std::nullopt;
+    return *start + (trigger.kind == Trigger::Kind::kFaultEnd ? cause->lasting.value_or(0_s) : 0_s) + trigger.at;
+  };
+  Time last;
+  for (bool grown = true; std::exchange(grown, false);)
+    for (size_t i = 0; i < faults.size(); ++i)
+      if (const std::optional<Time> start = starts[i] ? std::nullopt : known_start(i)) {
+        starts[i] = start;
+        last = std::max(last, *start + faults[i].lasting.value_or(0_s));
+        grown = true;
+      }
+  return last;
 }
 
 }  // namespace wavetank::faults

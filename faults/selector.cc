@@ -145,10 +145,10 @@ std::vector<NodeId> named(const Roster& roster, std::string_view text) {
   return nodes.empty() && group != roster.groups.end() ? group->second : nodes;
 }
 
-std::vector<NodeId> placed(const Roster& roster, std::string NodePlace::*where, const std::string& name) {
+std::vector<NodeId> nodes_in_zone(const Roster& roster, const std::string& name) {
   std::vector<NodeId> nodes;
   for (NodeId node = 0; node < roster.nodes.size(); ++node)
-    if (roster.nodes[node].*where == name) nodes.push_back(node);
+    if (roster.nodes[node].zone == name) nodes.push_back(node);
   return nodes;
 }
 
@@ -200,7 +200,7 @@ std::vector<NodeId> resolved(const Term& term, const Population& population, Ran
       break;
     }
     case Kind::kZone:
-      nodes = placed(roster, &NodePlace::zone, term.text);
+      nodes = nodes_in_zone(roster, term.text);
       break;
     case Kind::kLeader: {
       const std::vector<NodeId> candidates = resolved(term.parts[0], population, random);
@@ -219,7 +219,7 @@ std::vector<NodeId> possible(const Term& term, const Roster& roster) {
   std::vector<NodeId> nodes;
   for (const Term& part : term.parts) std::ranges::copy(possible(part, roster), std::back_inserter(nodes));
   if (term.kind == Kind::kName) nodes = named(roster, term.text);
-  if (term.kind == Kind::kZone) nodes = placed(roster, &NodePlace::zone, term.text);
+  if (term.kind == Kind::kZone) nodes = nodes_in_zone(roster, term.text);
   if (term.kind == Kind::kOwner)
     for (const NodePlace& node : roster.nodes)
       if (roster.role_of(node.id).redundancy == Redundancy::kInterchangeable) nodes.push_back(node.id);
@@ -275,7 +275,7 @@ Result<void> validate_owner(const std::string& text, const Roster& roster) {
 Result<void> validate_term(const Term& term, const Roster& roster, std::span<const std::string> bound) {
   if (term.kind == Kind::kName) return validate_name(term.text, roster, bound);
   if (term.kind == Kind::kOwner) return validate_owner(term.text, roster);
-  if (term.kind == Kind::kZone && placed(roster, &NodePlace::zone, term.text).empty())
+  if (term.kind == Kind::kZone && nodes_in_zone(roster, term.text).empty())
     return matches_nothing(term.text, "zone", distinct(roster, &NodePlace::zone));
   for (const Term& part : term.parts)
     if (auto valid = validate_term(part, roster, bound); !valid) return valid;

@@ -17,7 +17,7 @@ std::string did_you_mean(std::string_view text, std::span<const std::string> can
 }
 
 /// Checks one fault after the other; names bound by earlier ones are known to later ones.
-class Validation {
+class Validation final : private SettingsCheck {
  public:
   Validation(const FaultPlan& plan, const Roster& roster, const Vocabulary& vocabulary)
       : plan_(plan), roster_(roster), vocabulary_(vocabulary) {}
@@ -37,27 +37,19 @@ class Validation {
   }
 
  private:
-  class Settings final : public SettingsCheck {
-   public:
-    explicit Settings(Validation& validation) : validation_(validation) {}
-    const Fault& fault() const override { return validation_.plan_.faults[validation_.place_]; }
-    void selector(std::string_view key, const std::string& text) override {
-      note(key, validate_selector(text, validation_.roster_, validation_.names_of(fault())));
-    }
-    void link(std::string_view key, const std::string& text) override {
-      note(key, validate_link(text, validation_.roster_, validation_.names_of(fault())));
-    }
-    void message_type(std::string_view key, const std::string& name) override { validation_.check_message(key, name); }
-    void mistake(std::string_view key, std::string message) override { validation_.mistake(key, std::move(message)); }
+  const Fault& fault() const override { return plan_.faults[place_]; }
+  void selector(std::string_view key, const std::string& text) override {
+    note(key, validate_selector(text, roster_, names_of(fault())));
+  }
+  void link(std::string_view key, const std::string& text) override {
+    note(key, validate_link(text, roster_, names_of(fault())));
+  }
+  void mistake(std::string_view key, std::string message) override { mistake(key, std::move(message), ""); }
 
-   private:
-    void note(std::string_view key, const Result<void>& valid) {
-      // Without nodes, the system's settings are invalid, and no selector can be checked.
-      if (!valid && !validation_.roster_.nodes.empty())
-        validation_.mistake(key, valid.error().message, valid.error().hint);
-    }
-    Validation& validation_;
-  };
+  void note(std::string_view key, const Result<void>& valid) {
+    // Without nodes, the system's settings are invalid, and no selector can be checked.
+    if (!valid && !roster_.nodes.empty()) mistake(key, valid.error().message, valid.error().hint);
+  }
 
   /// What selectors of this fault may name beside nodes: what earlier ones bound, and where it waited for something.
   std::vector<std::string> names_of(const Fault& fault) const {
@@ -72,7 +64,7 @@ class Validation {
     return names;
   }
 
-  void check_message(std::string_view key, const std::string& name) {
+  void message_type(std::string_view key, const std::string& name) override {
     std::vector<std::string> known;
     for (const MessageName& message : vocabulary_.messages())
       if (!message.internal) known.emplace_back(message.name);
@@ -82,7 +74,7 @@ class Validation {
     mistake(key, fmt::format("unknown message type `{}`", name), std::move(hint));
   }
 
-  void mistake(std::string_view key, std::string message, std::string hint = {}) {
+  void mistake(std::string_view key, std::string message, std::string hint) {
     mistakes_.push_back({place_, std::string(key), std::move(message), std::move(hint)});
   }
 
@@ -114,8 +106,7 @@ class Validation {
       mistake("", applied.error().message);
       return;
     }
-    Settings settings(*this);
-    effect->check(settings);
+    effect->check(*this);
     if (fault.kind == "rescale" && vocabulary_.find_event("marked") == nullptr)
       mistake("", "the fault `rescale` needs a real Flink job",
               "a simulation lists its steps in the section `rescale`");
@@ -220,9 +211,7 @@ class Validation {
     if (!trigger.to.empty() && trigger.message.empty()) mistake(key, "`to` applies only together with `message`");
     const bool has_here = key == "until" && plan_.faults[place_].trigger.kind == Trigger::Kind::kEvent;
     for (const std::string& nodes : {trigger.by, trigger.to})
-      if (!nodes.empty() && !roster_.nodes.empty() && !(has_here && nodes == kHere))
-        if (const Result<void> valid = validate_selector(nodes, roster_, bound_); !valid)
-          mistake(key, valid.error().message, valid.error().hint);
+      if (!nodes.empty() && !(has_here && nodes == kHere)) note(key, validate_selector(nodes, roster_, bound_));
     const int given =
         !trigger.event.empty() + !trigger.message.empty() + !trigger.disk.empty() + !trigger.milestone.empty();
     if (given != 1)
@@ -258,7 +247,7 @@ class Validation {
 
   void check_effect(const Trigger& trigger, std::string_view key) {
     if (!trigger.phase.empty()) mistake(key, "`phase` applies only together with `event`");
-    if (!trigger.message.empty()) return check_message(key, trigger.message);
+    if (!trigger.message.empty()) return message_type(key, trigger.message);
     if (!trigger.milestone.empty()) return check_milestone(key, trigger.milestone);
     if (std::ranges::find(kDiskOperations, trigger.disk) == kDiskOperations.end())
       mistake(key, fmt::format("unknown disk operation `{}`; expected one of {}", trigger.disk,
@@ -269,8 +258,7 @@ class Validation {
   void check_cause(const Trigger& trigger, std::string_view key) {
     const std::string* id = &trigger.fault;
     for (size_t steps = 0; steps <= plan_.faults.size(); ++steps) {
-      const auto cause =
-          std::find_if(plan_.faults.begin(), plan_.faults.end(), [&](const Fault& fault) { return fault.id == *id; });
+      const auto cause = std::ranges::find(plan_.faults, *id, &Fault::id);
       if (cause == plan_.faults.end()) {
         std::vector<std::string> ids;
         for (const Fault& fault : plan_.faults) ids.push_back(fault.id);

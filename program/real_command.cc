@@ -158,45 +158,29 @@ Result<scenarios::SuiteResult> judge_stored(const std::string& path, const real:
 
 void add_real_options(CLI::App& command, Request& request, std::vector<CLI::Option*>& options) {
   RealRequest& own = request.real;
-  options.insert(
-      options.end(),
-      {command
-           .add_option("--kafka-home", own.kafka_home,
-                       "Kafka's folder (default: $KAFKA_HOME, or the one of --install-kafka)")
-           ->type_name("DIR"),
-       command.add_option("--keep", own.keep, "Keep each run's logs, data and record in a new folder below this one")
-           ->type_name("DIR"),
-       command.add_flag_callback(
-           "--no-isolation", [&own] { own.isolated = false; },
-           "Run on this machine's own network, without namespaces and without network faults"),
-       command.add_flag("--deterministic", own.deterministic,
-                        "Run in virtual time, so that the same seed gives the same run"),
-       command.add_flag("--wall-time", own.wall_time,
-                        "Run in wall time, although a Flink job or a reproducer defaults to virtual time")});
+  const auto add = [&](const char* name, const char* type, std::string& value, const char* help) {
+    options.push_back(command.add_option(name, value, help)->type_name(type));
+  };
+  add("--kafka-home", "DIR", own.kafka_home, "Kafka's folder (default: $KAFKA_HOME, or the one of --install-kafka)");
+  add("--keep", "DIR", own.keep, "Keep each run's logs, data and record in a new folder below this one");
+  options.insert(options.end(),
+                 {command.add_flag_callback(
+                      "--no-isolation", [&own] { own.isolated = false; },
+                      "Run on this machine's own network, without namespaces and without network faults"),
+                  command.add_flag("--deterministic", own.deterministic,
+                                   "Run in virtual time, so that the same seed gives the same run"),
+                  command.add_flag("--wall-time", own.wall_time,
+                                   "Run in wall time, although a Flink job or a reproducer defaults to virtual time")});
   if (command.get_name() == "sweep" || command.get_name() == "test")
-    options.push_back(command
-                          .add_option("--budget", own.budget,
-                                      "Stop trying faults after this time (default: 30min; 10min for combinations)")
-                          ->type_name("TIME"));
+    add("--budget", "TIME", own.budget, "Stop trying faults after this time (default: 30min; 10min for combinations)");
   if (command.get_name() == "explore" || command.get_name() == "test") {
-    options.push_back(command
-                          .add_option("--resume", own.resume,
-                                      "Keep the search's progress in this file, and skip the faults that passed before")
-                          ->type_name("FILE"));
-    options.push_back(command
-                          .add_option("--longest-error", own.longest_error,
-                                      "Let an error or a delay last up to this long (default: 60s)")
-                          ->type_name("TIME"));
-    options.push_back(
-        command
-            .add_option(
-                "--longest-outage", own.longest_outage,
-                "The longest outage to survive, which a search in virtual time tries (default: 20min; 0s: none)")
-            ->type_name("TIME"));
-    options.push_back(command
-                          .add_option("--outage-budget", own.outage_budget,
-                                      "Time for the long outages, in addition to --budget (default: 15min)")
-                          ->type_name("TIME"));
+    add("--resume", "FILE", own.resume,
+        "Keep the search's progress in this file, and skip the faults that passed before");
+    add("--longest-error", "TIME", own.longest_error, "Let an error or a delay last up to this long (default: 60s)");
+    add("--longest-outage", "TIME", own.longest_outage,
+        "The longest outage to survive, which a search in virtual time tries (default: 20min; 0s: none)");
+    add("--outage-budget", "TIME", own.outage_budget,
+        "Time for the long outages, in addition to --budget (default: 15min)");
   }
   for (CLI::Option* option : options) option->group("Real processes");
 }

@@ -8,11 +8,8 @@ class MisreadDisk final : public EffectOn<DiskMatch> {
  public:
   MisreadDisk() { settings_.operation = {"read"}; }
   void start(Injection& injection) override {
-    install_disk(injection, settings_, [](uint64_t draw) {
-      DiskAction action;
-      action.misread = std::max<uint64_t>(draw, 1);
-      return action;
-    });
+    install_disk(injection, settings_,
+                 [](uint64_t draw) { return DiskAction{.misread = std::max<uint64_t>(draw, 1)}; });
   }
 };
 

@@ -74,16 +74,13 @@ class Partition final : public FaultEffect {
     CHECK(groups.size() <= kMostGroups, "{} groups", groups.size());
     std::vector<uint64_t> membership(injection.cluster().nodes().size());
     std::vector<NodeId> named;
-    const auto enter = [&](size_t group, const std::vector<NodeId>& nodes) {
-      for (NodeId node : nodes) membership[node] |= uint64_t{1} << group;
-      named.insert(named.end(), nodes.begin(), nodes.end());
-    };
     const std::span<const NodeSpec> nodes = injection.cluster().nodes();
     std::vector<std::string> words = groups;
     for (size_t i = 0; i < groups.size(); ++i) {
       if (groups[i] == "rest") continue;
       const std::vector<NodeId> chosen = choose_all(injection, {groups[i]});
-      enter(i, chosen);
+      for (const NodeId node : chosen) membership[node] |= uint64_t{1} << i;
+      named.insert(named.end(), chosen.begin(), chosen.end());
       if (chosen.size() <= kFewNodes) words[i] = names_of(chosen, nodes);
     }
     injection.cuts_off(named);
@@ -91,8 +88,7 @@ class Partition final : public FaultEffect {
     if (settings_.groups.size() == 1 && settings_.direction == "both" && can_be_spared(named, injection.roster()))
       standstill_ = Standstill::kWhileNodesAreAway;
     const auto rest = std::find(groups.begin(), groups.end(), "rest");
-    if (rest != groups.end())
-      enter(static_cast<size_t>(rest - groups.begin()), everybody_but(named, membership.size()));
+    if (rest != groups.end()) std::ranges::replace(membership, uint64_t{0}, uint64_t{1} << (rest - groups.begin()));
     injection.describe(described(words));
     injection.install(std::make_unique<Cut>(injection, std::move(membership), settings_.direction));
   }
@@ -107,12 +103,6 @@ class Partition final : public FaultEffect {
           std::ranges::count_if(named, [&](NodeId other) { return roster.nodes[other].role == role.name; });
       return 2 * gone < role.count;
     });
-  }
-  static std::vector<NodeId> everybody_but(const std::vector<NodeId>& named, size_t count) {
-    std::vector<NodeId> others;
-    for (NodeId node = 0; node < count; ++node)
-      if (std::find(named.begin(), named.end(), node) == named.end()) others.push_back(node);
-    return others;
   }
   static std::string names_of(const std::vector<NodeId>& chosen, std::span<const NodeSpec> nodes) {
     std::string text;

@@ -67,11 +67,7 @@ std::vector<NodeId> deploy_order(const DeploySettings& settings, const Roster& r
 }
 
 Trigger after_step(Trigger::Kind kind, const Fault& step, Duration delay) {
-  Trigger trigger;
-  trigger.kind = kind;
-  trigger.fault = step.id;
-  trigger.at = delay;
-  return trigger;
+  return {.kind = kind, .at = delay, .fault = step.id};
 }
 
 /// The disk is replaced in the second half of the downtime, so that peers first see the process exit.

@@ -12,9 +12,7 @@ class SlowDisk final : public EffectOn<SlowDiskSettings> {
  public:
   void start(Injection& injection) override {
     injection.only_delays(settings_.add.quantile(~uint64_t{0}) * kOperationsPerAnswer);
-    install_disk(injection, settings_, [this](uint64_t draw) {
-      return DiskAction{settings_.add.quantile(draw), false, ErrorCode::kInputOutput};
-    });
+    install_disk(injection, settings_, [this](uint64_t draw) { return DiskAction{settings_.add.quantile(draw)}; });
   }
 
  private:

@@ -7,9 +7,8 @@ namespace {
 class StallDisk final : public EffectOn<DiskMatch> {
  public:
   void start(Injection& injection) override {
-    install_disk(injection, settings_, [&injection](uint64_t) {
-      return DiskAction{Time::never() - injection.cluster().now(), false, ErrorCode::kInputOutput};
-    });
+    install_disk(injection, settings_,
+                 [&injection](uint64_t) { return DiskAction{Time::never() - injection.cluster().now()}; });
   }
 };
 

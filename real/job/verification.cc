@@ -1,8 +1,6 @@
 // From `real.verify` to the options of a verification.
 #include "real/job/verification.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <filesystem>
 #include <iterator>

@@ -1,8 +1,6 @@
 // Apache Kafka describes the format beside the definitions, in the folder common/message of its clients.
 #include "real/kafka/definitions.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <charconv>
 #include <nlohmann/json.hpp>

@@ -1,8 +1,6 @@
 // Input flows only while a trial needs it, and stops for each verdict, so that a later fault cannot hide a loss.
 #include "real/search/campaign.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <cstdlib>
 #include <deque>

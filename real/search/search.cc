@@ -167,7 +167,7 @@ class Search {
     context_.tell(fmt::format(
         "{} of {} standard faults{} tried; {} at once{}", agenda_.standard_tried(), agenda_.standard_count(),
         agenda_.combinations_tried() > 0 ? fmt::format(" and {} combinations", agenda_.combinations_tried()) : "",
-        runs_.size() == 1 ? "1 run" : fmt::format("{} runs", runs_.size()), estimate()));
+        quantity(runs_.size(), "run"), estimate()));
   }
 
   void measure_load() {
@@ -411,10 +411,11 @@ Result<std::vector<scenarios::SearchedFault>> search_outages(SearchContext& stan
   const bool interrupted = settings.options.stop != nullptr && *settings.options.stop != 0;
   faults.resize(own->agenda.standard_count());
   for (scenarios::SearchedFault& fault : faults)
-    if (fault.state == State::kNotTried && standard.result.failures.empty())
-      std::tie(fault.standard, fault.reason) =
-          std::pair(false, interrupted ? "the search was interrupted"
-                                       : "no time was left; raise --outage-budget, or use --resume");
+    if (fault.state == State::kNotTried && standard.result.failures.empty()) {
+      fault.standard = false;
+      fault.reason =
+          interrupted ? "the search was interrupted" : "no time was left; raise --outage-budget, or use --resume";
+    }
   return faults;
 }
 
@@ -441,8 +442,9 @@ Result<SearchResult> search_for_failure(const SearchSubject& subject, SearchSett
   }
   scenarios::RealSearch& summary = result.summary;
   const scenarios::RealSearch tried = context->agenda.summary();
-  std::tie(summary.scenario, summary.faults, summary.orders) =
-      std::tie(subject.scenario.name, tried.faults, tried.orders);
+  summary.scenario = subject.scenario.name;
+  summary.faults = tried.faults;
+  summary.orders = tried.orders;
   for (const scenarios::SearchedFault& outage : *outages) {
     // The agenda lists every failure of an earlier search.
     std::erase_if(summary.faults,

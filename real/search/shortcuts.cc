@@ -3,7 +3,6 @@
 #include "real/search/shortcuts.h"
 
 #include <algorithm>
-#include <tuple>
 
 namespace wavetank::real {
 namespace {

@@ -1,5 +1,4 @@
 // Verification by id: read both sides, join them, and turn the marked records into ranges.
-#include <fmt/format.h>
 
 #include <algorithm>
 #include <array>

@@ -16,7 +16,6 @@
 namespace wavetank::verify {
 namespace {
 
-using event_files::equal_ignoring_case;
 using event_files::Field;
 using event_files::invalid;
 
