@@ -96,7 +96,8 @@ def read_benchmarks(results: Path) -> dict[str, float]:
 
 def draw_defects(builds: Sequence[Path], count: int) -> list[str]:
     """Planted defects that all builds have. Ordering by a hash keeps the lot stable when others are added."""
-    names = [{patch.stem for patch in (checkout_of(build) / "tests/planted").glob("*.patch")} for build in builds]
+    patches = [(checkout_of(build) / "tests/planted").glob("*.patch") for build in builds]
+    names = [{patch.stem for patch in own if "\nCaught by: test\n" not in patch.read_text()} for own in patches]
     return sorted(set.intersection(*names), key=lambda name: hashlib.sha256(name.encode()).digest())[:count]
 
 

@@ -4,6 +4,8 @@
 Usage: kafka_applications_test.py BINARY CATALOGUE [TEST…]
 """
 
+import re
+
 from importing import Importing
 from model_runs import FAILED, INVALID, PASSED, ModelCase, ModelRun, main
 
@@ -89,8 +91,11 @@ class Librdkafka(ModelCase):
 
     def test_it_joins_as_a_new_member_when_its_session_has_ended(self):
         outage = consumer("at: 10s, kill: broker-1, restart_after: 3s")
-        self.assertEqual(self.expect(PASSED, outage).counter("rebalances"), 1)
-        self.assertGreater(self.expect(PASSED, outage, RDKAFKA).counter("rebalances"), 1)
+        for settings, members in (((), 1), ((RDKAFKA,), 2)):
+            timeline = "\n".join(self.expect(PASSED, outage, *settings).result["timeline"])
+            leaders = re.findall(r"group\.generation-begun .* leader=(\d+)", timeline)
+            self.assertEqual(len(set(leaders)), members, leaders)
+            self.assertEqual(re.findall(r"group\.member-expired .* member=(\d+)", timeline), leaders[:-1])
 
     def test_a_static_member_that_is_not_polling_then_fences_itself(self):
         blocked = consumer("at: 10s, drop: {link: workers, type: group.heartbeat-reply, first: 1}, for: 20s",

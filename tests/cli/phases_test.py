@@ -201,7 +201,10 @@ class UsualFailures(Case):
                 self.assertGreaterEqual(len(results["usual_failures"][0]["failures"]), 5)
                 for run in results["runs"]:
                     self.assertIn(run["outcome"], ("held", "violated"), self.printed)
-                    self.assertTrue(all(fault["started"] for fault in run["ledger"]), run["scenario"])
+                    self.assertEqual({fault["started"] for fault in run["ledger"]}, {True}, run["scenario"])
+                    missed = [fault["id"] for fault in run["ledger"] if not fault["touched"]]
+                    # Storm's starter has no state, so it never talks to its store.
+                    self.assertEqual(missed, ["store"] if run["scenario"] == "storm-store" else [], run["scenario"])
 
     def test_a_flink_deploy_restores_once_and_needs_no_restart_strategy(self):
         flink = BARRIER.replace("engine: {", "engine: {profile: flink-2, restart: {strategy: none}, ")

@@ -36,7 +36,8 @@ def system_of(patch):
 
 def by_lot(count):
     """Planted defects, from each system in turn. `explore` repeats no run, so it cannot see nondeterminism."""
-    patches = [patch for patch in sorted(PLANTED.glob("*.patch")) if field(patch, "Caught by") != "determinism"]
+    invisible = ("determinism", "test")
+    patches = [patch for patch in sorted(PLANTED.glob("*.patch")) if field(patch, "Caught by") not in invisible]
     random.Random(1).shuffle(patches)
     systems = {}
     for patch in patches:

@@ -64,10 +64,24 @@ def divergence(build, name, fields):
     return f"the healthy program does not hold: exit code {healthy}" if healthy != 0 else ""
 
 
+def failing_test(build, name, fields):
+    """For a defect of the tester itself. Empty if an assertion of the named test fails with it, and none without it."""
+    script, test = fields["Scenario"].split()
+    planted, healthy = (
+        subprocess.run([sys.executable, script, os.path.abspath(f"{build}/{program}"), "scenarios/catalog", test],
+                       stdin=subprocess.DEVNULL, capture_output=True, text=True)
+        for program in (f"wavetank-{name}", "wavetank"))
+    if healthy.returncode != 0:
+        return f"the healthy program fails {test}"
+    return "" if "FAILED (failures=" in planted.stderr else f"not caught by {test}"
+
+
 def verdict(build, name, fields):
     """An empty text when the defect is caught as it should be, else what went wrong."""
     if fields["Caught by"] == "determinism":
         return divergence(build, name, fields)
+    if fields["Caught by"] == "test":
+        return failing_test(build, name, fields)
     # Most show with the first seed, and need no others.
     for seeds in dict.fromkeys(["1", fields.get("Seeds", "5")]):
         options = ["--seeds", seeds, "--failures", "", "-j", "1"]

@@ -31,6 +31,7 @@ std::map<std::string_view, std::set<std::string, std::less<>>> catching_invarian
   for (const std::filesystem::path& path : std::filesystem::directory_iterator(root / "tests/planted")) {
     if (path.extension() != ".patch") continue;
     const std::string patch = source_text(path);
+    if (patch_field(patch, "Caught by") == "test") continue;
     std::string scenario = patch_field(patch, "Scenario");
     if (scenario.ends_with(".yaml"))
       scenario = root / scenario;
