@@ -61,7 +61,7 @@ Replica::Replica(const Job& job, uint32_t task, CopyId self, Address address)
     std::vector<engine::PartitionId> partitions;
     for (const uint32_t partition : engine::partitions_of(topic.partitions, task_.subtask, chain.parallelism))
       partitions.push_back({topic.topic, partition});
-    const auto settings = engine::settings_as<engine::LogSourceSettings>(engine::log_source_options(), first.settings);
+    const auto settings = engine::source_settings(first);
     source_.emplace(job, partitions, settings.out_of_order, settings.partitions);
   }
   for (const uint32_t number : task_.inputs) {

@@ -144,9 +144,7 @@ class Expansion {
     for (const VertexSpec& vertex : job_.vertices) {
       if (vertex.kind == VertexKind::kOperator) continue;
       const bool input = vertex.kind == VertexKind::kSource;
-      const uint32_t partitions = input
-                                      ? settings_as<LogSourceSettings>(log_source_options(), vertex.settings).partitions
-                                      : settings_as<LogSinkSettings>(log_sink_options(), vertex.settings).partitions;
+      const uint32_t partitions = input ? source_settings(vertex).partitions : sink_settings(vertex).partitions;
       plan_.topics.push_back({static_cast<uint32_t>(plan_.topics.size()), vertex.name, partitions, input});
     }
   }
@@ -156,7 +154,7 @@ class Expansion {
     if (vertex.parallelism != 0) {
       parallelism_[v] = vertex.parallelism;
     } else if (vertex.kind == VertexKind::kSource) {
-      parallelism_[v] = settings_as<LogSourceSettings>(log_source_options(), vertex.settings).partitions;
+      parallelism_[v] = source_settings(vertex).partitions;
     } else {
       parallelism_[v] = parallelism_[inputs_of(v).front()];
     }
@@ -257,6 +255,19 @@ int decimals_of(const JobSpec& job) {
         most = std::max(most, number.decimals);
     }
   return most;
+}
+
+uint32_t JobSpec::index_of(std::string_view name) const {
+  const auto found = std::ranges::find(vertices, name, &VertexSpec::name);
+  CHECK(found != vertices.end(), "no vertex {}", name);
+  return static_cast<uint32_t>(found - vertices.begin());
+}
+
+std::vector<std::reference_wrapper<const VertexSpec>> JobSpec::sources() const {
+  std::vector<std::reference_wrapper<const VertexSpec>> found;
+  for (const VertexSpec& each : vertices)
+    if (each.kind == VertexKind::kSource) found.emplace_back(each);
+  return found;
 }
 
 uint32_t key_groups(const JobSpec& job) {

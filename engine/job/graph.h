@@ -2,7 +2,9 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "engine/operators/vertex.h"
@@ -16,6 +18,12 @@ struct JobSpec {
   int32_t decimals = 0;          ///< records hold values in units of the last of so many places
   ByteSize state = {};           ///< of the real job; 0: not given. Engines read neither this nor `busy`.
   Probability busy = {};         ///< the share of its capacity that the real job uses; 0: not given
+
+  /// The position of a vertex in `vertices`, and the vertex itself. A vertex of that name must exist.
+  uint32_t index_of(std::string_view name) const;
+  const VertexSpec& vertex(std::string_view name) const { return vertices[index_of(name)]; }
+  VertexSpec& vertex(std::string_view name) { return vertices[index_of(name)]; }
+  std::vector<std::reference_wrapper<const VertexSpec>> sources() const;
 };
 
 /// A mistake in a job, at the vertex it is about.

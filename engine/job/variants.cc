@@ -10,14 +10,7 @@
 namespace wavetank::engine {
 namespace {
 
-uint32_t source_partitions(const VertexSpec& source) {
-  return settings_as<LogSourceSettings>(log_source_options(), source.settings).partitions;
-}
-
-size_t first_input(const JobSpec& job, const VertexSpec& vertex) {
-  return static_cast<size_t>(std::ranges::find(job.vertices, vertex.inputs.front(), &VertexSpec::name) -
-                             job.vertices.begin());
-}
+size_t first_input(const JobSpec& job, const VertexSpec& vertex) { return job.index_of(vertex.inputs.front()); }
 
 void append_plan(Plan& joined, Plan plan) {
   const auto chains = static_cast<uint32_t>(joined.chains.size());
@@ -49,7 +42,7 @@ std::vector<uint32_t> parallelism_of_vertices(const JobSpec& job) {
     const VertexSpec* origin = &vertex;
     while (origin->parallelism == 0 && origin->kind != VertexKind::kSource)
       origin = &job.vertices[first_input(job, *origin)];
-    parallelism.push_back(origin->parallelism != 0 ? origin->parallelism : source_partitions(*origin));
+    parallelism.push_back(origin->parallelism != 0 ? origin->parallelism : source_settings(*origin).partitions);
   }
   return parallelism;
 }
@@ -59,7 +52,7 @@ JobSpec scaled_to(JobSpec job, uint32_t parallelism, bool beyond_partitions) {
   for (size_t i = 0; i < job.vertices.size(); ++i) {
     VertexSpec& vertex = job.vertices[i];
     if (vertex.kind == VertexKind::kSource) {
-      vertex.parallelism = beyond_partitions ? parallelism : std::min(parallelism, source_partitions(vertex));
+      vertex.parallelism = beyond_partitions ? parallelism : std::min(parallelism, source_settings(vertex).partitions);
       continue;
     }
     const bool forwarded = !type_of_vertex(vertex).keyed && before[i] == before[first_input(job, vertex)];

@@ -11,10 +11,6 @@ namespace {
 /// The results of so much work are sent together.
 constexpr CpuTime kQuantumTime = CpuTime::of(1_ms);
 
-uint32_t vertex_number(const engine::JobSpec& job, const std::string& name) {
-  return static_cast<uint32_t>(std::ranges::find(job.vertices, name, &engine::VertexSpec::name) - job.vertices.begin());
-}
-
 }  // namespace
 
 RecordHandler::RecordHandler(const Application& application, Random& random)
@@ -24,7 +20,7 @@ RecordHandler::RecordHandler(const Application& application, Random& random)
   for (uint32_t vertex = 0; vertex < nodes_.size(); ++vertex) {
     const engine::VertexSpec& spec = job.vertices[vertex];
     Node& node = nodes_[vertex];
-    for (const std::string& input : spec.inputs) nodes_[vertex_number(job, input)].consumers.push_back(vertex);
+    for (const std::string& input : spec.inputs) nodes_[job.index_of(input)].consumers.push_back(vertex);
     node.function = engine::make_fallible(spec, job.decimals, application.weight);
     if (spec.kind == engine::VertexKind::kOperator && !node.function)
       node.chain.emplace(std::vector{spec}, std::vector{vertex}, job.decimals);
@@ -33,7 +29,7 @@ RecordHandler::RecordHandler(const Application& application, Random& random)
     total += node.function ? kQuantumTime : node.cost;
   }
   for (const engine::TopicPlan& topic : application.topics) {
-    vertices_[topic.topic] = vertex_number(job, topic.vertex);
+    vertices_[topic.topic] = job.index_of(topic.vertex);
     nodes_[vertices_[topic.topic]].topic = topic.topic;
   }
   quantum_ = static_cast<size_t>(std::max<int64_t>(1, kQuantumTime.ps / std::max<int64_t>(1, total.ps)));

@@ -111,15 +111,14 @@ class TopologyBuilder {
     order_.push_back(number);
     vertex.root = number;
     if (spec.kind == VertexKind::kSource) {
-      const auto settings = engine::settings_from<engine::LogSourceSettings>(spec);
+      const auto settings = engine::source_settings(spec);
       vertex.out_of_order = settings.out_of_order;
       vertex.partitions = topic_of(number).partitions;
       vertex.by_key = settings.may_be_by_key() || counts_of(number).last() == 1;
       return;
     }
     for (const std::string& name : spec.inputs) {
-      const auto input = std::ranges::find(job_.vertices, name, &VertexSpec::name) - job_.vertices.begin();
-      vertex.inputs.push_back(static_cast<uint32_t>(input));
+      vertex.inputs.push_back(job_.index_of(name));
       const Vertex& from = vertices_[vertex.inputs.back()];
       vertex.out_of_order = std::max(vertex.out_of_order, from.out_of_order);
       if (from.by_key || !is_join(spec)) vertex.partitions = std::max(vertex.partitions, from.partitions);
@@ -144,7 +143,7 @@ class TopologyBuilder {
   }
 
   TopicInput source_input(uint32_t number) {
-    const auto settings = engine::settings_from<engine::LogSourceSettings>(job_.vertices[number]);
+    const auto settings = engine::source_settings(job_.vertices[number]);
     const engine::PartitionCounts counts = counts_of(number);
     const Duration interval = settings.discovery_interval.value_or(engine::kDefaultDiscoveryInterval);
     Duration& shortest = topology_.metadata_max_age;
@@ -369,7 +368,7 @@ std::string Topology::name_of(TaskId task) const {
 
 std::optional<std::string> refusal_of(const VertexSpec& vertex, const StreamsConfig& config) {
   if (vertex.kind == VertexKind::kSource) {
-    if (!engine::settings_from<engine::LogSourceSettings>(vertex).captures_changes()) return {};
+    if (!engine::source_settings(vertex).captures_changes()) return {};
     return "Kafka Streams reads only topics, so a source cannot have `cdc`";
   }
   if (vertex.kind == VertexKind::kSink) {

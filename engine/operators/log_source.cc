@@ -45,7 +45,7 @@ Option discovery_option() {
 /// A change-data-capture source appends `op`, unless its workload declares that column.
 BoundSchema bind_source(const VertexSpec& vertex) {
   Schema schema = vertex.schema;
-  const auto settings = settings_as<LogSourceSettings>(log_source_options(), vertex.settings);
+  const auto settings = source_settings(vertex);
   if (const std::string& by = settings.partition_by; !settings.may_be_by_key() && by != "round_robin")
     if (const std::optional<ColumnRef> column = schema.find(by); !column || column->slot < kHeadSlots)
       return tl::unexpected(SettingError{
@@ -98,6 +98,10 @@ const OptionTable& log_source_options() {
                  "With `cdc`: share of the changes to existing rows that delete them."),
       });
   return table;
+}
+
+LogSourceSettings source_settings(const VertexSpec& source) {
+  return settings_as<LogSourceSettings>(log_source_options(), source.settings);
 }
 
 VertexType log_source_type() {

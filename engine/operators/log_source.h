@@ -34,6 +34,7 @@ struct LogSourceSettings {
   bool may_be_by_key() const { return partition_by == "auto" || partition_by == "key"; }
 };
 const OptionTable& log_source_options();
+LogSourceSettings source_settings(const VertexSpec& source);
 VertexType log_source_type();
 
 /// Records fetched from one partition, not yet handed on.

@@ -38,8 +38,8 @@ void add_vertex(const engine::VertexSpec& vertex, const engine::Plan& plan, Stag
     return;
   }
   stage.source = static_cast<uint32_t>(stages.sources.size());
-  stages.sources.push_back({topic.topic, topic.partitions, stages.input_partitions,
-                            engine::settings_from<engine::LogSourceSettings>(vertex).out_of_order});
+  stages.sources.push_back(
+      {topic.topic, topic.partitions, stages.input_partitions, engine::source_settings(vertex).out_of_order});
   stages.input_partitions += topic.partitions;
 }
 

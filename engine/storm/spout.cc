@@ -23,8 +23,7 @@ class Spout final : public Executor {
   explicit Spout(ExecutorContext context)
       : Executor(std::move(context)),
         partitions_(engine::partitions_of(component().partitions, subtask(), component().tasks)),
-        settings_(engine::settings_from<engine::LogSourceSettings>(
-            *std::ranges::find(setup().job.vertices, component().name, &engine::VertexSpec::name))),
+        settings_(engine::source_settings(setup().job.vertex(component().name))),
         ledger_(0, 0, 0),
         progress_(partitions_.size()) {}
 

@@ -27,11 +27,8 @@ Component component_for(const engine::JobSpec& job, const engine::Plan& plan, ui
     component.partitions = topic.partitions;
     if (!topic.input) component.tasks = topic.partitions;
   }
-  for (const std::string& input : vertex.inputs)
-    component.inputs.push_back(static_cast<uint32_t>(std::ranges::find(job.vertices, input, &engine::VertexSpec::name) -
-                                                     job.vertices.begin()));
-  if (component.kind == ComponentKind::kSpout)
-    component.lag = engine::settings_from<engine::LogSourceSettings>(vertex).out_of_order;
+  for (const std::string& input : vertex.inputs) component.inputs.push_back(job.index_of(input));
+  if (component.kind == ComponentKind::kSpout) component.lag = engine::source_settings(vertex).out_of_order;
   if (component.kind == ComponentKind::kWindow) {
     const auto window = engine::settings_from<engine::AggregateSettings>(vertex);
     component.length = window.size;

@@ -20,17 +20,13 @@ using engine::Rows;
 using engine::VertexKind;
 using engine::VertexSpec;
 
-uint32_t number_of_vertex(const JobSpec& job, const std::string& name) {
-  return static_cast<uint32_t>(std::ranges::find(job.vertices, name, &VertexSpec::name) - job.vertices.begin());
-}
-
 /// The input with a fingerprint for each row, and the highest watermark that can precede each.
 class NumberedInput {
  public:
   NumberedInput(const JobSpec& job, std::span<const SourceRows> input) : job_(job) {
     for (const SourceRows& part : input) {
-      const uint32_t source = number_of_vertex(job, part.source);
-      const Duration lag = engine::settings_from<engine::LogSourceSettings>(job.vertices[source]).out_of_order;
+      const uint32_t source = job.index_of(part.source);
+      const Duration lag = engine::source_settings(job.vertices[source]).out_of_order;
       Rows& rows = rows_.emplace_back(part.rows);
       int64_t watermark_ns = INT64_MIN;
       for (size_t i = 0; i < rows.size(); ++i) {
@@ -58,7 +54,7 @@ class NumberedInput {
   int64_t last_watermark(const VertexSpec& vertex) const {
     int64_t watermark_ns = INT64_MAX;
     for (const auto& [name, ways] : ways_to(job_, vertex.name))
-      if (job_.vertices[number_of_vertex(job_, name)].kind == VertexKind::kSource)
+      if (job_.vertex(name).kind == VertexKind::kSource)
         watermark_ns = std::min(watermark_ns, last_watermarks_.contains(name) ? last_watermarks_.at(name) : INT64_MIN);
     return watermark_ns;
   }
@@ -150,7 +146,7 @@ bool depends_on_order(const VertexSpec& vertex) {
 void describe_results(const JobSpec& job, const VertexSpec& sink, ExpectedSink& expected) {
   const VertexSpec* vertex = &sink;
   while (!engine::type_of_vertex(*vertex).keyed && vertex->inputs.size() == 1)
-    vertex = &job.vertices[number_of_vertex(job, vertex->inputs.front())];
+    vertex = &job.vertex(vertex->inputs.front());
   std::vector<std::string> identity = vertex->schema.key;
   if (identity.empty()) identity = {"key"};
   if (is_aggregating(*vertex)) {
@@ -187,8 +183,8 @@ Result<std::map<std::string, ExpectedSink>> expected_output(const JobSpec& job, 
           ErrorCode::kInvalid,
           fmt::format("the results of operator '{}' ({}) do not follow from the input", vertex.name, vertex.type));
   for (const SourceRows& part : input)
-    if (const uint32_t number = number_of_vertex(job, part.source);
-        number == job.vertices.size() || job.vertices[number].kind != VertexKind::kSource)
+    if (const auto source = std::ranges::find(job.vertices, part.source, &VertexSpec::name);
+        source == job.vertices.end() || source->kind != VertexKind::kSource)
       return make_error(ErrorCode::kInvalid, fmt::format("the job has no source named '{}'", part.source));
 
   const NumberedInput numbered(job, input);
@@ -204,12 +200,12 @@ Result<std::map<std::string, ExpectedSink>> expected_output(const JobSpec& job, 
     }
   }
   for (auto& [name, sink] : sinks) {
-    const VertexSpec& vertex = job.vertices[number_of_vertex(job, name)];
+    const VertexSpec& vertex = job.vertex(name);
     sink.schema = vertex.schema;
     mark_required(sink.without_drops, sink.with_drops);
     describe_results(job, vertex, sink);
     for (const auto& [before, ways] : ways_to(job, name))
-      if (depends_on_order(job.vertices[number_of_vertex(job, before)])) sink.order_dependent.push_back(before);
+      if (depends_on_order(job.vertex(before))) sink.order_dependent.push_back(before);
   }
   return sinks;
 }

@@ -63,13 +63,11 @@ class ReplicasSystem final : public pipeline::StreamSystem {
     if (std::string shared = StreamSystem::refusal(vertex); !shared.empty()) return shared;
     if (vertex.kind == engine::VertexKind::kSink && engine::sink_settings(vertex).mode == "upsert")
       return "active replicas write only to a log, which drops their duplicates; remove `mode: upsert`";
-    if (vertex.kind == engine::VertexKind::kSource &&
-        engine::settings_as<engine::LogSourceSettings>(engine::log_source_options(), vertex.settings).idle_timeout !=
-            0_s)
+    if (vertex.kind == engine::VertexKind::kSource && engine::source_settings(vertex).idle_timeout != 0_s)
       return "`idle_timeout` depends on each copy's clock, so active replicas would diverge; remove it";
     if (vertex.kind == engine::VertexKind::kSource &&
-        engine::offset_reset_of(engine::settings_from<engine::LogSourceSettings>(vertex).offset_reset,
-                                engine::OffsetReset::kNone) != engine::OffsetReset::kNone)
+        engine::offset_reset_of(engine::source_settings(vertex).offset_reset, engine::OffsetReset::kNone) !=
+            engine::OffsetReset::kNone)
       return "copies that skip different records would diverge, so `offset_reset` can only be none";
     return {};
   }

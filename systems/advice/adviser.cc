@@ -32,8 +32,7 @@ std::string input_words(const ScenarioSettings& settings) {
   if (!runs_stream_job(scenario))
     return rate_words(settings.get<Rate>("workload.rate").per_hour, traits_of(scenario).load_unit);
   uint64_t per_hour = 0;
-  for (const engine::VertexSpec& vertex : pipeline::job_of(scenario).vertices) {
-    if (vertex.kind != engine::VertexKind::kSource) continue;
+  for (const engine::VertexSpec& vertex : pipeline::job_of(scenario).sources()) {
     const pipeline::WorkloadSpec& workload = pipeline::workload_of(scenario, vertex.name);
     if (!workload.file.empty()) return "recorded input";
     per_hour += workload.rate.per_hour;

@@ -35,9 +35,8 @@ void propose_later_watermark(RemedyList& remedies) {
                            .change = fmt::format("delay the watermark by another {}", format_option(more)),
                            .id = std::string(scenarios::kLaterWatermarkRemedy),
                            .price = fmt::format("windows close {} later", format_option(more))});
-  for (const engine::VertexSpec& vertex : pipeline::job_of(scenario).vertices) {
-    if (vertex.kind != engine::VertexKind::kSource) continue;
-    const Duration delay = engine::settings_from<engine::LogSourceSettings>(vertex).out_of_order;
+  for (const engine::VertexSpec& vertex : pipeline::job_of(scenario).sources()) {
+    const Duration delay = engine::source_settings(vertex).out_of_order;
     remedies.set(remedy, fmt::format("job.sources.{}.out_of_order", vertex.name), format_option(delay + more));
   }
 }

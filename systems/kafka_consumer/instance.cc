@@ -34,8 +34,7 @@ Application deploy_application(pipeline::Deployment& deployment, const ConsumerC
                                 static_cast<uint32_t>(layout.brokers.size()));
   std::map<uint32_t, SubscribedTopic> inputs;
   for (const auto& [topic, counts] : pipeline::input_topics(*deployment.scenario)) {
-    const auto source = engine::settings_from<engine::LogSourceSettings>(
-        *std::ranges::find(deployment.job.vertices, topics[topic].vertex, &engine::VertexSpec::name));
+    const auto source = engine::source_settings(deployment.job.vertex(topics[topic].vertex));
     inputs[topic] = {counts, engine::offset_reset_of(source.offset_reset, engine::OffsetReset::kLatest),
                      source.discovery_interval.value_or(layout.kafka->metadata_max_age)};
   }

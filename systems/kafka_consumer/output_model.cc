@@ -57,7 +57,7 @@ std::unique_ptr<pipeline::OutputModel> make_output_model(const pipeline::Deploym
   auto gathered = std::make_shared<pipeline::Gathered>(pipeline::pair_outputs(
       deployment, pipeline::reference_of(deployment, without_fatal_poison(job), dead_letters, {})));
   for (auto& [sink, output] : gathered->outputs) {
-    const engine::VertexSpec& vertex = *std::ranges::find(job.vertices, sink, &engine::VertexSpec::name);
+    const engine::VertexSpec& vertex = job.vertex(sink);
     std::erase_if(output.expected, [&](const oracle::OutputRow& row) { return config.aborted(row.fingerprint); });
     output.rewrites = rewrites;
     output.latest_by_key = engine::sink_settings(vertex).primary_key == "key";

@@ -73,7 +73,7 @@ void add_copartitioning_caveats(const Topology& topology, Details& details) {
     const engine::VertexSpec& vertex = topology.job.vertices[number];
     const TopicInput* topic = topic_read_by(topology, number);
     if (topic != nullptr && topic->is_source()) {
-      const bool by_key = engine::settings_from<engine::LogSourceSettings>(vertex).may_be_by_key();
+      const bool by_key = engine::source_settings(vertex).may_be_by_key();
       streams[vertex.name] = {.partitions = topic->counts.initial, .scattered = !by_key && topic->partitions > 1};
     }
     const OperatorNode* node = topology.node_of(number);

@@ -18,7 +18,7 @@ constexpr int64_t kAgePoints = 600;
 
 bool passes_records(const engine::JobSpec& job, const std::string& sink) {
   return std::ranges::none_of(oracle::ways_to(job, sink), [&](const auto& upstream) {
-    return engine::combines_records(*std::ranges::find(job.vertices, upstream.first, &engine::VertexSpec::name));
+    return engine::combines_records(job.vertex(upstream.first));
   });
 }
 

@@ -69,8 +69,7 @@ std::vector<double> task_shares(const scenarios::Scenario& scenario, const Subto
   pipeline::KeysSpec keys{UINT32_MAX};
   if (const auto origins = pipeline::key_origins(scenario, head); !origins.empty())
     keys = origins.front().keys;
-  else if (head.kind == engine::VertexKind::kSource &&
-           engine::settings_from<engine::LogSourceSettings>(head).may_be_by_key())
+  else if (head.kind == engine::VertexKind::kSource && engine::source_settings(head).may_be_by_key())
     keys = pipeline::workload_of(scenario, head.name).keys;
   std::optional<pipeline::Zipf> zipf;
   if (const pipeline::Skew skew = pipeline::parse_skew(keys.skew).value(); !skew.uniform && keys.active == 0)

@@ -57,9 +57,6 @@ class OverflowAnalysis {
   }
 
  private:
-  const engine::VertexSpec& vertex_named(const std::string& name) const {
-    return *std::ranges::find(job_of(scenario_).vertices, name, &engine::VertexSpec::name);
-  }
   const SourceInput& source_named(const std::string& name) const {
     return *std::ranges::find(inputs_.sources, name, &SourceInput::source);
   }
@@ -71,7 +68,7 @@ class OverflowAnalysis {
 
   const StreamBounds& output_of(const std::string& name) {
     if (const auto known = outputs_.find(name); known != outputs_.end()) return known->second;
-    const engine::VertexSpec& vertex = vertex_named(name);
+    const engine::VertexSpec& vertex = job_of(scenario_).vertex(name);
     StreamBounds bounds = vertex.kind == engine::VertexKind::kSource ? read(vertex) : StreamBounds{};
     for (const std::string& input : vertex.inputs) bounds.include(output_of(input));
     if (bounds.records > 0 && vertex.type == "filter") filter(vertex, bounds);
@@ -139,7 +136,7 @@ class OverflowAnalysis {
     if (const auto known = entering_.find({vertex.name, size}); known != entering_.end()) return known->second;
     Bound count = 0;
     for (const std::string& name : vertex.inputs) {
-      const engine::VertexSpec& input = vertex_named(name);
+      const engine::VertexSpec& input = job_of(scenario_).vertex(name);
       const Bound most =
           input.kind == engine::VertexKind::kSource ? source_named(name).workload.most_in_window(size)
           : input.type == "window"

@@ -27,8 +27,7 @@ bool can_rescale(const PipelineSpec& pipeline, const engine::EngineConfig& confi
 
 engine::JobSpec after_step(engine::JobSpec job, const RescaleStep& step, const engine::EngineConfig& config) {
   if (step.parallelism != 0) job = engine::scaled_to(std::move(job), step.parallelism, config.models_flink());
-  for (const RescaleStep::Vertex& vertex : step.vertices)
-    std::ranges::find(job.vertices, vertex.name, &engine::VertexSpec::name)->parallelism = vertex.parallelism;
+  for (const RescaleStep::Vertex& vertex : step.vertices) job.vertex(vertex.name).parallelism = vertex.parallelism;
   return job;
 }
 

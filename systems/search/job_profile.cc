@@ -20,9 +20,8 @@ using scenarios::search::Choice;
 /// Real records per second, of all sources.
 uint64_t total_rate(const scenarios::Scenario& scenario) {
   uint64_t per_hour = 0;
-  for (const engine::VertexSpec& vertex : pipeline::job_of(scenario).vertices)
-    if (vertex.kind == engine::VertexKind::kSource)
-      per_hour += pipeline::workload_of(scenario, vertex.name).rate.per_hour;
+  for (const engine::VertexSpec& vertex : pipeline::job_of(scenario).sources())
+    per_hour += pipeline::workload_of(scenario, vertex.name).rate.per_hour;
   return per_hour / 3600;
 }
 

@@ -24,8 +24,7 @@ bool is_suitable_pipeline(const scenarios::Scenario& scenario) {
   for (const std::string& invariant : scenario.expect.violated)
     if (invariant == "ingest" || invariant == "rescaling") return false;
   uint64_t records = 0;
-  for (const engine::VertexSpec& vertex : system.pipeline.job.vertices) {
-    if (vertex.kind != engine::VertexKind::kSource) continue;
+  for (const engine::VertexSpec& vertex : system.pipeline.job.sources()) {
     const pipeline::WorkloadSpec& workload = pipeline::workload_of(scenario, vertex.name);
     if (workload.duration > kLongestLoad) return false;
     records += workload.rate.per_hour / 3600 * static_cast<uint64_t>(workload.duration / 1_s);

@@ -40,7 +40,7 @@ void propose_fewer_pending_tuples(systems::RemedyList& remedies) {
   for (const engine::VertexSpec& vertex : pipeline::job_of(settings.scenario()).vertices) {
     if (engine::window_length(vertex) > 0_s) return;
     if (vertex.kind != engine::VertexKind::kSource) continue;
-    const uint32_t partitions = engine::settings_from<engine::LogSourceSettings>(vertex).partitions;
+    const uint32_t partitions = engine::source_settings(vertex).partitions;
     spouts = std::max<uint64_t>(spouts, vertex.parallelism != 0 ? vertex.parallelism : partitions);
   }
   // A spout's input in an eighth of the timeout.

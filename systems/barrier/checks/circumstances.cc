@@ -310,13 +310,11 @@ std::optional<Duration> calm_recovery_limit(const scenarios::Scenario& scenario)
   Duration input;
   uint64_t records = 0;
   int64_t partitions = 0;
-  for (const engine::VertexSpec& vertex : pipeline::job_of(scenario).vertices) {
-    if (vertex.kind != engine::VertexKind::kSource) continue;
+  for (const engine::VertexSpec& vertex : pipeline::job_of(scenario).sources()) {
     const pipeline::WorkloadSpec& workload = pipeline::workload_of(scenario, vertex.name);
     if (!workload.file.empty()) return std::nullopt;
     input = std::max(input, workload.duration);
-    partitions +=
-        engine::settings_as<engine::LogSourceSettings>(engine::log_source_options(), vertex.settings).partitions;
+    partitions += engine::source_settings(vertex).partitions;
     records += workload.rate.per_hour * static_cast<uint64_t>(workload.duration / 1_s + 1) / 3600;
   }
   const Duration catching_up = (input + engine.checkpoint.interval) * (2 * busy) / (100 - busy);

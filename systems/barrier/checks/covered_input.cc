@@ -130,8 +130,8 @@ int64_t longest_path(const engine::Plan& plan) {
 std::set<std::string> sources_before(const engine::JobSpec& job, const std::string& name) {
   std::set<std::string> sources;
   const std::map<std::string, uint64_t> before = oracle::ways_to(job, name);
-  for (const engine::VertexSpec& vertex : job.vertices)
-    if (vertex.kind == engine::VertexKind::kSource && before.contains(vertex.name)) sources.insert(vertex.name);
+  for (const engine::VertexSpec& vertex : job.sources())
+    if (before.contains(vertex.name)) sources.insert(vertex.name);
   return sources;
 }
 

@@ -50,9 +50,8 @@ bool can_stop_the_job(const engine::VertexSpec& vertex) {
 
 Duration table_read_time(const scenarios::Scenario& scenario) {
   Duration longest;
-  for (const engine::VertexSpec& vertex : pipeline::job_of(scenario).vertices) {
-    if (vertex.kind != engine::VertexKind::kSource) continue;
-    const auto source = engine::settings_as<engine::LogSourceSettings>(engine::log_source_options(), vertex.settings);
+  for (const engine::VertexSpec& vertex : pipeline::job_of(scenario).sources()) {
+    const auto source = engine::source_settings(vertex);
     if (!source.captures_changes()) continue;
     const auto ns = __int128{(3600_s).ns} * source.table_rows / source.read_rate.per_hour;
     longest = std::max(longest, Duration{static_cast<int64_t>(ns)});
@@ -70,8 +69,7 @@ int64_t waiting_percent(const scenarios::Scenario& scenario) {
     if (can_stop_the_job(head)) return kSaturated;
     __int128 per_hour = 0;
     for (const auto& [name, ways] : oracle::ways_to(job, head.name)) {
-      if (std::ranges::find(job.vertices, name, &engine::VertexSpec::name)->kind != engine::VertexKind::kSource)
-        continue;
+      if (job.vertex(name).kind != engine::VertexKind::kSource) continue;
       if (!pipeline::workload_of(scenario, name).file.empty()) return kSaturated;
       per_hour +=
           __int128{pipeline::workload_of(scenario, name).rate.per_hour / pipeline::engine_of(scenario).weight.record} *

@@ -37,9 +37,8 @@ Refusal unsupported_feature(const scenarios::Scenario& scenario) {
   if (std::ranges::count(scenario.faults.faults, "add_partitions", &faults::Fault::kind) != 0)
     return SettingProblem{"copies.count", "copies cannot be combined with the fault add_partitions",
                           "remove the fault, or set copies.count to 1"};
-  for (const engine::VertexSpec& vertex : pipeline::job_of(scenario).vertices)
-    if (vertex.kind == engine::VertexKind::kSource &&
-        engine::settings_from<engine::LogSourceSettings>(vertex).captures_changes())
+  for (const engine::VertexSpec& vertex : pipeline::job_of(scenario).sources())
+    if (engine::source_settings(vertex).captures_changes())
       return refuse_copies("copies.count",
                            fmt::format("the source '{}' reads a database by change data capture, which bypasses the "
                                        "load balancer, so every copy would emit every change",
@@ -97,7 +96,7 @@ Refusal late_input(const scenarios::Scenario& scenario, bool read_files) {
     });
     if (reader == job.vertices.end()) continue;
     const Duration disorder = disorder_of(pipeline::workload_of(scenario, source.name), read_files);
-    const Duration allowed = engine::settings_from<engine::LogSourceSettings>(source).out_of_order;
+    const Duration allowed = engine::source_settings(source).out_of_order;
     if (disorder <= allowed) continue;
     return refuse_copies(
         "copies.count",

@@ -46,7 +46,7 @@ class RoutingTrace {
  private:
   const RoutedValue& output_of(const std::string& name) {
     if (const auto known = outputs_.find(name); known != outputs_.end()) return known->second;
-    const VertexSpec& vertex = *std::ranges::find(job_.vertices, name, &VertexSpec::name);
+    const VertexSpec& vertex = job_.vertex(name);
     if (vertex.kind == engine::VertexKind::kSource) return outputs_[name] = at_source(vertex);
     RoutedValue value = output_of(vertex.inputs.front());
     for (const std::string& input : vertex.inputs) value.intersect(output_of(input));
@@ -106,8 +106,7 @@ class RoutingTrace {
 bool next_routing_choice(const engine::JobSpec& job, std::map<std::string, uint32_t>& slots) {
   for (auto& [source, slot] : slots) {
     slot = slot == engine::kKeySlot ? engine::kHeadSlots : slot + 1;
-    if (slot < engine::kHeadSlots + std::ranges::find(job.vertices, source, &VertexSpec::name)->schema.width())
-      return true;
+    if (slot < engine::kHeadSlots + job.vertex(source).schema.width()) return true;
     slot = engine::kKeySlot;
   }
   return false;
@@ -124,8 +123,7 @@ RoutingKeys find_routing_keys(const scenarios::Scenario& scenario) {
   engine::JobSpec job = pipeline::job_of(scenario);
   engine::bind_schemas(job);
   RoutingKeys keys;
-  for (const VertexSpec& vertex : job.vertices)
-    if (vertex.kind == engine::VertexKind::kSource) keys.slots[vertex.name] = engine::kKeySlot;
+  for (const VertexSpec& vertex : job.sources()) keys.slots[vertex.name] = engine::kKeySlot;
   size_t fewest = SIZE_MAX;
   for (size_t tried = 0; tried < kMostRoutingChoices; ++tried) {
     const std::vector<std::string> splits = RoutingTrace(scenario, job, keys.slots).splits();

@@ -232,9 +232,8 @@ class JobMaker {
 
   void make_input() {
     pipeline::workload_of(scenario_) = some_workload();
-    for (const VertexSpec& vertex : pipeline::job_of(scenario_).vertices)
-      if (vertex.kind == VertexKind::kSource && one_in(2))
-        pipeline::pipeline_of(scenario_).source_workloads.push_back({vertex.name, some_workload()});
+    for (const VertexSpec& vertex : pipeline::job_of(scenario_).sources())
+      if (one_in(2)) pipeline::pipeline_of(scenario_).source_workloads.push_back({vertex.name, some_workload()});
   }
 
   /// Most settings stay as they are by default: what is always there hides what happens without it.

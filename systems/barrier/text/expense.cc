@@ -28,9 +28,8 @@ uint32_t parallelism_of(const engine::Plan& plan) {
 
 double offered_rate(const scenarios::Scenario& scenario) {
   double rate = 0;
-  for (const engine::VertexSpec& vertex : pipeline::job_of(scenario).vertices)
-    if (vertex.kind == engine::VertexKind::kSource)
-      rate += static_cast<double>(pipeline::workload_of(scenario, vertex.name).rate.per_hour) / 3600;
+  for (const engine::VertexSpec& vertex : pipeline::job_of(scenario).sources())
+    rate += static_cast<double>(pipeline::workload_of(scenario, vertex.name).rate.per_hour) / 3600;
   return rate / std::max<double>(pipeline::engine_of(scenario).weight.record, 1);
 }
 
@@ -52,8 +51,7 @@ std::vector<std::string> cheaper_ways(const scenarios::Scenario& scenario) {
   const double rate = offered_rate(scenario);
   bool files = false;
   bool real_time = false;
-  for (const engine::VertexSpec& vertex : pipeline::job_of(scenario).vertices) {
-    if (vertex.kind != engine::VertexKind::kSource) continue;
+  for (const engine::VertexSpec& vertex : pipeline::job_of(scenario).sources()) {
     const pipeline::WorkloadSpec& workload = pipeline::workload_of(scenario, vertex.name);
     files |= !workload.file.empty();
     real_time |= !workload.file.empty() && workload.pace == "time";

@@ -17,8 +17,7 @@ namespace {
 /// When the last record arrives; nothing where a file says that.
 std::optional<Duration> input_ends(const scenarios::Scenario& scenario) {
   Duration end;
-  for (const engine::VertexSpec& vertex : pipeline::job_of(scenario).vertices) {
-    if (vertex.kind != engine::VertexKind::kSource) continue;
+  for (const engine::VertexSpec& vertex : pipeline::job_of(scenario).sources()) {
     const pipeline::WorkloadSpec& workload = pipeline::workload_of(scenario, vertex.name);
     if (!workload.file.empty()) return std::nullopt;
     end = std::max(end, workload.duration);

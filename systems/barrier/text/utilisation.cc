@@ -164,8 +164,7 @@ double total_rate(const std::vector<ValueStream>& streams) {
 /// What the inputs of all operators have in common: the largest key count, lag and duration of any source.
 pipeline::EstimatedInput shared_input(const scenarios::Scenario& scenario) {
   pipeline::EstimatedInput input;
-  for (const engine::VertexSpec& vertex : pipeline::job_of(scenario).vertices) {
-    if (vertex.kind != engine::VertexKind::kSource) continue;
+  for (const engine::VertexSpec& vertex : pipeline::job_of(scenario).sources()) {
     const pipeline::WorkloadSpec& workload = pipeline::workload_of(scenario, vertex.name);
     const Duration lag = workload.out_of_order + pipeline::engine_of(scenario).watermark_interval;
     input.keys = std::max(input.keys, static_cast<double>(workload.keys.count));

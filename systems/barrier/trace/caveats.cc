@@ -40,8 +40,7 @@ void add_lookup_overloads(const scenarios::Scenario& scenario, const FinishedRun
     if (!aborted || !engine::is_lookup(lookup)) continue;
     uint64_t input = 0;  // records a second
     for (const auto& [name, ways] : oracle::ways_to(job, lookup.name))
-      if (std::ranges::find(job.vertices, name, &engine::VertexSpec::name)->inputs.empty() &&
-          pipeline::workload_of(scenario, name).file.empty())
+      if (job.vertex(name).inputs.empty() && pipeline::workload_of(scenario, name).file.empty())
         input += pipeline::workload_of(scenario, name).rate.per_hour / 3600;
     const engine::LookupSettings settings = engine::lookup_settings(lookup);
     const int64_t most =

@@ -30,12 +30,11 @@ void add_discovery_caveat(const scenarios::Scenario& scenario, const faults::His
   const engine::JobSpec& job = pipeline::job_of(scenario);
   Time discovered_by;
   Duration longest;
-  for (const engine::VertexSpec& vertex : job.vertices) {
-    if (vertex.kind != engine::VertexKind::kSource) continue;
+  for (const engine::VertexSpec& vertex : job.sources()) {
     const engine::PartitionCounts counts = pipeline::partition_counts(scenario, vertex);
     if (!counts.grows()) continue;
-    const Duration interval = engine::settings_from<engine::LogSourceSettings>(vertex).discovery_interval.value_or(
-        engine::kDefaultDiscoveryInterval);
+    const Duration interval =
+        engine::source_settings(vertex).discovery_interval.value_or(engine::kDefaultDiscoveryInterval);
     discovered_by = std::max(discovered_by, interval == 0_s ? Time::never() : counts.steps.back().at + interval);
     longest = std::max(longest, interval);
   }

@@ -23,11 +23,11 @@ const engine::VertexSpec* changes_into(const engine::JobSpec& job, const engine:
                                        std::set<std::string>& seen) {
   if (!seen.insert(vertex.name).second) return nullptr;
   if (vertex.kind == engine::VertexKind::kSource) {
-    const auto settings = engine::settings_as<engine::LogSourceSettings>(engine::log_source_options(), vertex.settings);
+    const auto settings = engine::source_settings(vertex);
     return settings.captures_changes() ? &vertex : nullptr;
   }
   for (const std::string& name : vertex.inputs) {
-    const engine::VertexSpec& input = *std::ranges::find(job.vertices, name, &engine::VertexSpec::name);
+    const engine::VertexSpec& input = job.vertex(name);
     if (!engine::type_of_vertex(input).keyed)
       if (const engine::VertexSpec* source = changes_into(job, input, seen)) return source;
     if (vertex.type == "temporal_join") break;  // applies the changes of its right input

@@ -214,8 +214,7 @@ bool worker_returned(const FinishedRun& run, Time deadline) {
 /// With `offset_reset: none`, Flink's source fails on deleted input too.
 bool refuses_offset_reset(const scenarios::Scenario& scenario) {
   return std::ranges::any_of(pipeline::job_of(scenario).vertices, [](const engine::VertexSpec& vertex) {
-    return vertex.kind == engine::VertexKind::kSource &&
-           engine::settings_from<engine::LogSourceSettings>(vertex).offset_reset == "none";
+    return vertex.kind == engine::VertexKind::kSource && engine::source_settings(vertex).offset_reset == "none";
   });
 }
 

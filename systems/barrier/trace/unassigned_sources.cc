@@ -29,7 +29,7 @@ std::vector<PlanSpan> plans_between(const pipeline::Deployment& deployment, cons
 }
 
 bool holds_watermark_without_partitions(const engine::JobSpec& job, const engine::VertexSpec& source) {
-  return engine::settings_from<engine::LogSourceSettings>(source).idle_timeout == 0_s &&
+  return engine::source_settings(source).idle_timeout == 0_s &&
          std::ranges::any_of(job.vertices, [&](const engine::VertexSpec& vertex) {
            return engine::waits_for_watermark(vertex) && oracle::ways_to(job, vertex.name).contains(source.name);
          });

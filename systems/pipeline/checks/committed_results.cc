@@ -25,7 +25,7 @@ CommittedResults::CommittedResults(const Deployment& deployment, const engine::T
       followed = partition->second.next_offset;
     }
   }
-  const engine::VertexSpec& sink = *std::ranges::find(deployment.job.vertices, topic.vertex, &engine::VertexSpec::name);
+  const engine::VertexSpec& sink = deployment.job.vertex(topic.vertex);
   if (rewrites || !engine::is_transactional(sink)) find_duplicates(by_window);
 }
 

@@ -57,7 +57,7 @@ int shown_decimals(const Deployment& deployment, const std::string& vertex, std:
   if (!seen.insert(vertex).second) return 0;
   for (const SourceInput& source : deployment.inputs.sources)
     if (source.source == vertex) return source.workload.value_decimals();
-  const engine::VertexSpec& spec = *std::ranges::find(deployment.job.vertices, vertex, &engine::VertexSpec::name);
+  const engine::VertexSpec& spec = deployment.job.vertex(vertex);
   if (engine::makes_counts(spec)) return 0;
   int most = 0;
   for (const std::string& input : spec.inputs) most = std::max(most, shown_decimals(deployment, input, seen));
@@ -76,14 +76,13 @@ Duration last_window(const engine::JobSpec& job, const std::string& name, std::s
 
 ptrdiff_t keyed_operators_before(const engine::JobSpec& job, const std::string& sink) {
   return std::ranges::count_if(oracle::ways_to(job, sink), [&](const auto& upstream) {
-    return engine::type_of_vertex(*std::ranges::find(job.vertices, upstream.first, &engine::VertexSpec::name)).keyed;
+    return engine::type_of_vertex(job.vertex(upstream.first)).keyed;
   });
 }
 
 void note_sink_mode(const Deployment& deployment, const std::string& sink, oracle::OutputEvidence& output) {
   const engine::JobSpec& job = deployment.job;
-  const engine::LogSinkSettings settings =
-      engine::sink_settings(*std::ranges::find(job.vertices, sink, &engine::VertexSpec::name));
+  const engine::LogSinkSettings settings = engine::sink_settings(job.vertex(sink));
   output.rewrites = settings.mode != "transactional";
   output.latest_by_key = settings.primary_key == "key";
   output.dead_letters = std::ranges::any_of(job.vertices, engine::is_fallible);
@@ -101,7 +100,7 @@ void note_sink_mode(const Deployment& deployment, const std::string& sink, oracl
 /// The columns of a committed row of `sink` whose folded value is `value`. Of a row that was only expected, the checks
 /// have nothing but that hash.
 std::string folded_columns(const Deployment& deployment, const std::string& sink, int64_t value) {
-  const engine::Schema& schema = std::ranges::find(deployment.job.vertices, sink, &engine::VertexSpec::name)->schema;
+  const engine::Schema& schema = deployment.job.vertex(sink).schema;
   for (const auto& [id, partition] : deployment.whole.partitions)
     for (const ReadRun& run : partition.runs) {
       if (deployment.plan.topics[id.topic].vertex != sink || run.run.lane != engine::Lane::kResults) continue;
@@ -165,7 +164,7 @@ std::function<std::string(uint64_t key)> key_names(const Deployment& deployment)
 }
 
 std::function<std::string(int64_t value)> value_names(const Deployment& deployment, const std::string& vertex) {
-  if (std::ranges::find(deployment.job.vertices, vertex, &engine::VertexSpec::name)->schema.width() != 0)
+  if (deployment.job.vertex(vertex).schema.width() != 0)
     return [&deployment, vertex](int64_t value) { return folded_columns(deployment, vertex, value); };
   std::set<std::string> seen;
   return [decimals = deployment.job.decimals, shown = shown_decimals(deployment, vertex, seen)](int64_t value) {

@@ -10,12 +10,6 @@
 namespace wavetank::pipeline {
 namespace {
 
-uint32_t index_of(const engine::JobSpec& job, const std::string& name) {
-  const auto place = std::ranges::find(job.vertices, name, &engine::VertexSpec::name);
-  CHECK(place != job.vertices.end(), "no vertex {}", name);
-  return static_cast<uint32_t>(place - job.vertices.begin());
-}
-
 /// From one vertex to the next, in any plan of the job.
 bool deals_in_turn(const engine::Plan& plan, uint32_t from, uint32_t to) {
   return std::ranges::any_of(plan.edges, [&](const engine::EdgePlan& edge) {
@@ -44,7 +38,7 @@ bool keeps_order(const engine::VertexSpec& vertex) {
 }  // namespace
 
 oracle::KeyOrder key_order_of(const engine::JobSpec& job, const engine::Plan& plan, const std::string& sink) {
-  uint32_t vertex = index_of(job, sink);
+  uint32_t vertex = job.index_of(sink);
   for (;;) {
     const engine::VertexSpec& spec = job.vertices[vertex];
     if (spec.kind == engine::VertexKind::kSource) return oracle::KeyOrder::kInput;
@@ -52,7 +46,7 @@ oracle::KeyOrder key_order_of(const engine::JobSpec& job, const engine::Plan& pl
       return fires_again(spec) ? oracle::KeyOrder::kAny : oracle::KeyOrder::kWindowEnds;
     if (spec.kind == engine::VertexKind::kOperator && !keeps_order(spec)) return oracle::KeyOrder::kAny;
     if (spec.inputs.size() != 1) return oracle::KeyOrder::kAny;
-    const uint32_t before = index_of(job, spec.inputs.front());
+    const uint32_t before = job.index_of(spec.inputs.front());
     if (deals_in_turn(plan, before, vertex) || is_rescaled_lookup(job, plan, vertex)) return oracle::KeyOrder::kAny;
     vertex = before;
   }

@@ -17,12 +17,6 @@ namespace {
 using engine::Record;
 using engine::VertexSpec;
 
-const VertexSpec& vertex_named(const engine::JobSpec& job, const std::string& name) {
-  const auto place = std::ranges::find(job.vertices, name, &VertexSpec::name);
-  CHECK(place != job.vertices.end(), "no vertex {}", name);
-  return *place;
-}
-
 /// Of each record as many as it takes to put `copies` of each into a sink; a copy too few is a copy lost.
 oracle::Records without_copies(oracle::Records records, uint64_t copies) {
   std::sort(records.begin(), records.end(), oracle::by_content);
@@ -51,9 +45,8 @@ oracle::Records side_output_in(const Deployment& deployment, const Replays& repl
 }
 
 bool window_before(const engine::JobSpec& job, const VertexSpec& vertex) {
-  return std::ranges::any_of(oracle::ways_to(job, vertex.name), [&](const auto& before) {
-    return engine::window_length(vertex_named(job, before.first)) > 0_s;
-  });
+  return std::ranges::any_of(oracle::ways_to(job, vertex.name),
+                             [&](const auto& before) { return engine::window_length(job.vertex(before.first)) > 0_s; });
 }
 
 /// How far watermarks can have come before each input record.
@@ -127,7 +120,7 @@ std::vector<LateEvidence> late_evidence(const Deployment& deployment, const orac
   InputWatermarks watermarks(deployment, logs);
   std::vector<LateEvidence> evidence;
   for (const auto& [name, records] : late) {
-    const VertexSpec& window = vertex_named(job, name);
+    const VertexSpec& window = job.vertex(name);
     if (engine::is_fallible(window)) continue;
     const Duration length = engine::window_length(window);
     const bool reads_results = window_before(job, window);

@@ -53,8 +53,7 @@ int64_t earliest_live_time(const Deployment& deployment) {
 }
 
 OutputCounts count_sink(const Deployment& deployment, const engine::TopicPlan& topic) {
-  const std::vector<engine::VertexSpec>& vertices = deployment.job.vertices;
-  const engine::VertexSpec& sink = *std::ranges::find(vertices, topic.vertex, &engine::VertexSpec::name);
+  const engine::VertexSpec& sink = deployment.job.vertex(topic.vertex);
   const bool upserts = engine::sink_settings(sink).mode == "upsert";
   const int64_t live_ns = earliest_live_time(deployment);
   UpsertTable table(sink);
@@ -62,7 +61,7 @@ OutputCounts count_sink(const Deployment& deployment, const engine::TopicPlan& t
   for (uint32_t p = 0; p < topic.partitions; ++p)
     for (const ReadRun& read : deployment.whole.partitions.at({topic.topic, p}).runs) {
       if (read.run.lane != engine::Lane::kResults &&
-          engine::is_fallible(vertices.at(engine::refused_by(read.run.lane))))
+          engine::is_fallible(deployment.job.vertices.at(engine::refused_by(read.run.lane))))
         for (const engine::Record& row : read.span()) counts.dead_letters += row.time_ns >= live_ns ? 1 : 0;
       else if (read.run.lane != engine::Lane::kResults)
         counts.late += read.run.count;

@@ -36,14 +36,14 @@ using Upstream = std::set<std::pair<std::string, bool>>;
 
 void add_upstream(const engine::JobSpec& job, const std::string& name, bool windowed, Upstream& found) {
   if (!found.emplace(name, windowed).second) return;
-  const engine::VertexSpec& vertex = *std::ranges::find(job.vertices, name, &engine::VertexSpec::name);
+  const engine::VertexSpec& vertex = job.vertex(name);
   for (const std::string& input : vertex.inputs)
     add_upstream(job, input, windowed || engine::combines_records(vertex), found);
 }
 
 bool has_idle_timeout(const engine::JobSpec& job, const std::string& source) {
-  const engine::VertexSpec& vertex = *std::ranges::find(job.vertices, source, &engine::VertexSpec::name);
-  return engine::settings_from<engine::LogSourceSettings>(vertex).idle_timeout > 0_s;
+  const engine::VertexSpec& vertex = job.vertex(source);
+  return engine::source_settings(vertex).idle_timeout > 0_s;
 }
 
 }  // namespace

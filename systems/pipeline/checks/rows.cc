@@ -27,7 +27,7 @@ struct SinkRun {
 };
 
 const engine::Schema& schema_of_lane(const engine::JobSpec& job, const std::string& sink, engine::Lane lane) {
-  if (lane == engine::Lane::kResults) return std::ranges::find(job.vertices, sink, &engine::VertexSpec::name)->schema;
+  if (lane == engine::Lane::kResults) return job.vertex(sink).schema;
   const engine::VertexSpec& vertex = job.vertices.at(engine::refused_by(lane));
   return engine::type_of_vertex(vertex).two_inputs ? vertex.schema : vertex.input_schemas.at(0);
 }

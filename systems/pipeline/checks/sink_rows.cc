@@ -23,18 +23,14 @@ namespace {
 using oracle::OutputRow;
 using oracle::RowMismatch;
 
-const engine::VertexSpec& named(const engine::JobSpec& job, const std::string& name) {
-  return *std::ranges::find(job.vertices, name, &engine::VertexSpec::name);
-}
-
 /// The nearest vertex upstream of `sink` that does more than pass on each row of a single input with its key.
 const engine::VertexSpec& producer_of(const engine::JobSpec& job, const std::string& sink) {
-  const engine::VertexSpec* vertex = &named(job, sink);
+  const engine::VertexSpec* vertex = &job.vertex(sink);
   while (vertex->inputs.size() == 1 && vertex->type != "key_by" &&
          (vertex->kind == engine::VertexKind::kSink || engine::type_of_vertex(*vertex).one_by_one ||
           engine::is_lookup(*vertex)) &&
          !engine::type_of_vertex(*vertex).keyed)
-    vertex = &named(job, vertex->inputs.front());
+    vertex = &job.vertex(vertex->inputs.front());
   return *vertex;
 }
 
@@ -48,7 +44,7 @@ bool emits_updates(const engine::VertexSpec& producer, bool by_key) {
 /// Whether a replay of the input can produce other results than the failed attempt did.
 bool depends_on_timing(const engine::JobSpec& job, const std::string& sink) {
   return std::ranges::any_of(oracle::ways_to(job, sink), [&](const auto& upstream) {
-    const engine::VertexSpec& vertex = named(job, upstream.first);
+    const engine::VertexSpec& vertex = job.vertex(upstream.first);
     return engine::type_of_vertex(vertex).keyed ||
            (engine::is_fallible(vertex) && engine::error_settings_of(vertex).on_error == "dead_letter");
   });
@@ -80,7 +76,7 @@ class SinkRows {
   }
 
   void judge() {
-    const engine::LogSinkSettings sink = engine::sink_settings(named(deployment_.job, topic_.vertex));
+    const engine::LogSinkSettings sink = engine::sink_settings(deployment_.job.vertex(topic_.vertex));
     const bool by_key = sink.primary_key == "key";
     const bool exact_table = output_.guarantee == oracle::Guarantee::kUpsert;
     if (sink.mode == "upsert" && output_.guarantee != oracle::Guarantee::kAtMostOnce) find_collisions(by_key);
@@ -222,8 +218,8 @@ bool has_one_writer_per_key(const Deployment& deployment, const std::string& sin
       return writers != 1 && writers != parallelism[static_cast<size_t>(&from - deployment.job.vertices.data())];
     });
   };
-  for (const auto* vertex = &named(deployment.job, sink); vertex != &producer;) {
-    const engine::VertexSpec& input = named(deployment.job, vertex->inputs.front());
+  for (const auto* vertex = &deployment.job.vertex(sink); vertex != &producer;) {
+    const engine::VertexSpec& input = deployment.job.vertex(vertex->inputs.front());
     if (spreads(input, *vertex)) return false;
     if (engine::is_lookup(*vertex) && (plans.size() > 1 || engine::lookup_settings(*vertex).order != "ordered"))
       return false;

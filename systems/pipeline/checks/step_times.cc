@@ -45,8 +45,7 @@ SinkStepTimes times_of_sink(const Deployment& deployment, const engine::TopicPla
                          key_order_of(deployment.job, deployment.plan, topic.vertex) == oracle::KeyOrder::kWindowEnds;
   const CommittedResults results(deployment, topic, job.rewrites, by_window);
   const bool windowed = clock.longest_window() > 0_s;
-  const bool transactional =
-      engine::is_transactional(*std::ranges::find(deployment.job.vertices, topic.vertex, &engine::VertexSpec::name));
+  const bool transactional = engine::is_transactional(deployment.job.vertex(topic.vertex));
   uint64_t full_batch = 0;
   if (transactional && job.writes == SinkWrites::kInFullBatches)
     for (const CommittedRun& run : results.runs()) full_batch = std::max<uint64_t>(full_batch, run.read->run.count);

@@ -107,8 +107,7 @@ Inputs make_inputs(const scenarios::Scenario& scenario, const engine::Plan& plan
     if (!topic.input) continue;
     const auto vertex = std::find_if(job_of(scenario).vertices.begin(), job_of(scenario).vertices.end(),
                                      [&](const engine::VertexSpec& v) { return v.name == topic.vertex; });
-    const auto settings =
-        engine::settings_as<engine::LogSourceSettings>(engine::log_source_options(), vertex->settings);
+    const auto settings = engine::source_settings(*vertex);
     WorkloadSpec workload = workload_of(scenario, topic.vertex);
     workload.rate.per_hour = std::max<uint64_t>(workload.rate.per_hour / engine_of(scenario).weight.record, 1);
     context.changes = load_changes(scenario.faults, topic.vertex, workload.duration);

@@ -20,7 +20,7 @@ namespace {
 
 bool is_stateless_before(const engine::JobSpec& job, const std::string& sink) {
   return std::ranges::none_of(oracle::ways_to(job, sink), [&](const auto& upstream) {
-    return engine::type_of_vertex(*std::ranges::find(job.vertices, upstream.first, &engine::VertexSpec::name)).keyed;
+    return engine::type_of_vertex(job.vertex(upstream.first)).keyed;
   });
 }
 
@@ -121,9 +121,7 @@ class ReferenceModel final : public OutputModel {
     const engine::JobSpec& job = deployment_.job;
     for (const auto& [sink, output] : gathered_->outputs)
       if (replayed_ == ReplayedRows::kOfExactState)
-        reject_surplus(output,
-                       !engine::is_transactional(*std::ranges::find(job.vertices, sink, &engine::VertexSpec::name)),
-                       finding);
+        reject_surplus(output, !engine::is_transactional(job.vertex(sink)), finding);
       else if (is_stateless_before(job, sink))
         reject_surplus(output, true, finding);
   }

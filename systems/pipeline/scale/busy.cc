@@ -21,9 +21,7 @@ std::vector<double> input_shares(const scenarios::Scenario& scenario, const engi
   const uint32_t tasks = chain.parallelism;
   std::vector<double> shares(tasks);
   if (!engine::type_of_vertex(head).keyed) {
-    const uint32_t parts = head.kind == engine::VertexKind::kSource
-                               ? engine::settings_from<engine::LogSourceSettings>(head).partitions
-                               : tasks;
+    const uint32_t parts = head.kind == engine::VertexKind::kSource ? engine::source_settings(head).partitions : tasks;
     for (uint32_t task = 0; task < tasks; ++task)
       shares[task] = static_cast<double>(engine::partitions_of(parts, task, tasks).size()) / parts;
     return shares;

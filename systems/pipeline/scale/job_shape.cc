@@ -17,10 +17,6 @@ namespace wavetank::pipeline {
 
 namespace {
 
-const engine::VertexSpec& vertex_named(const engine::JobSpec& job, const std::string& name) {
-  return *std::ranges::find(job.vertices, name, &engine::VertexSpec::name);
-}
-
 using VerticesByName = std::map<std::string_view, const engine::VertexSpec*>;
 
 /// The sources and key_bys among the vertex and all those before it; with `until_key_by`, none before a key_by.
@@ -142,7 +138,7 @@ void add_reader(const scenarios::Scenario& scenario, const engine::VertexSpec& v
   if (!keeps_every_key(vertex) || (vertex.type == "temporal_join" && side == 0) || shape.rate == 0) return;
   const auto place = static_cast<size_t>(&vertex - job_of(scenario).vertices.data());
   for (const KeyOrigin& origin : key_origins(scenario, vertex))
-    if (origin.source == source || vertex_named(job_of(scenario), origin.source).type == "key_by")
+    if (origin.source == source || job_of(scenario).vertex(origin.source).type == "key_by")
       shape.kept_keys.push_back({place, origin.keys.count, origin.source == source && origin.column.empty()});
 }
 
@@ -180,13 +176,12 @@ bool keeps_every_key(const engine::VertexSpec& vertex) {
 std::vector<SourceShape> source_shapes(const scenarios::Scenario& scenario) {
   const engine::JobSpec& job = job_of(scenario);
   std::vector<SourceShape> shapes;
-  for (const engine::VertexSpec& vertex : job.vertices) {
-    if (vertex.kind != engine::VertexKind::kSource) continue;
+  for (const engine::VertexSpec& vertex : job.sources()) {
     const WorkloadSpec& workload = workload_of(scenario, vertex.name);
     const uint64_t bytes =
         workload.record_size.bytes != 0 ? workload.record_size.bytes : engine::row_bytes(vertex.schema.width());
     shapes.push_back({&vertex, workload.file.empty() ? static_cast<double>(workload.rate.per_hour) / 3600 : 0,
-                      static_cast<double>(bytes), engine::settings_from<engine::LogSourceSettings>(vertex).partitions});
+                      static_cast<double>(bytes), engine::source_settings(vertex).partitions});
   }
   for (const engine::VertexSpec& vertex : job.vertices)
     for (size_t side = 0; engine::type_of_vertex(vertex).keyed && side < vertex.inputs.size(); ++side) {

@@ -66,7 +66,7 @@ class Pilot {
   }
 
   void read(const SourceInput& source, Time until) {
-    const size_t index = index_of(source.source);
+    const size_t index = job_.index_of(source.source);
     engine::Rows& rows = emitted_[index].results;
     for (uint32_t p = 0; p < source.workload.partitions(); ++p) {
       const uint64_t first = source.workload.arrived_by(p, read_until_);
@@ -83,7 +83,7 @@ class Pilot {
     engine::Operator* const op = operators_[index].get();
     engine::Emitted& out = emitted_[index];
     for (size_t side = 0; side < vertex.inputs.size(); ++side) {
-      const size_t input = index_of(vertex.inputs[side]);
+      const size_t input = job_.index_of(vertex.inputs[side]);
       watermarks_[index] = side == 0 ? watermarks_[input] : std::min(watermarks_[index], watermarks_[input]);
       const engine::Rows& rows = emitted_[input].results;
       loads_[index].rate += static_cast<double>(rows.size());
@@ -116,11 +116,6 @@ class Pilot {
       loads_[index].entries += static_cast<double>(entries.count) / kMeasuredSlices;
       loads_[index].entry_bytes += static_cast<double>(entries.bytes) / kMeasuredSlices;
     }
-  }
-
-  size_t index_of(const std::string& name) const {
-    return static_cast<size_t>(std::ranges::find(job_.vertices, name, &engine::VertexSpec::name) -
-                               job_.vertices.begin());
   }
 
   engine::JobSpec job_;

@@ -75,19 +75,15 @@ void scale_expected_counts(ExpectedOutput& expect, uint32_t weight) {
   }
 }
 
-size_t place_of_vertex(const engine::JobSpec& job, const std::string& name) {
-  return static_cast<size_t>(std::ranges::find(job.vertices, name, &engine::VertexSpec::name) - job.vertices.begin());
-}
-
 /// The part of a vertex's input rate that consists of the updates which scaling adds to tables.
 double added_rate(const engine::JobSpec& job, const Scale& scale, size_t vertex) {
   if (job.vertices[vertex].inputs.empty()) return scale.loads[vertex].rate * (1 - scale.real_shares[vertex]);
   double added = 0;
   for (const std::string& name : job.vertices[vertex].inputs) {
     // A temporal join emits only for its first input.
-    size_t source = place_of_vertex(job, name);
-    while (!job.vertices[source].inputs.empty()) source = place_of_vertex(job, job.vertices[source].inputs.front());
-    added += scale.loads[place_of_vertex(job, name)].output_rate * (1 - scale.real_shares[source]);
+    size_t source = job.index_of(name);
+    while (!job.vertices[source].inputs.empty()) source = job.index_of(job.vertices[source].inputs.front());
+    added += scale.loads[job.index_of(name)].output_rate * (1 - scale.real_shares[source]);
   }
   return added;
 }
@@ -114,8 +110,7 @@ bool has_real_numbers(const scenarios::Scenario& scenario) {
 }
 
 std::string why_cold(const scenarios::Scenario& scenario) {
-  for (const engine::VertexSpec& vertex : job_of(scenario).vertices) {
-    if (vertex.kind != engine::VertexKind::kSource) continue;
+  for (const engine::VertexSpec& vertex : job_of(scenario).sources()) {
     if (!workload_of(scenario, vertex.name).file.empty()) return "an event file";
     if (engine::uses_database(vertex)) return "change data capture";
   }

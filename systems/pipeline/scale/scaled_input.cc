@@ -23,7 +23,7 @@ void fold_column(std::vector<std::string>& columns, const std::string& name, uin
 
 void scale_keys(const KeyOrigin& origin, uint32_t weight, scenarios::Scenario& derived) {
   const uint64_t count = divided(origin.keys.count, weight);
-  engine::VertexSpec& vertex = *std::ranges::find(job_of(derived).vertices, origin.source, &engine::VertexSpec::name);
+  engine::VertexSpec& vertex = job_of(derived).vertex(origin.source);
   if (vertex.kind != engine::VertexKind::kSource)
     return fold_column(std::ranges::find(vertex.settings, "columns", &Setting::key)->values, origin.column, count);
   WorkloadSpec& workload = own_workload(derived, origin.source);
@@ -69,13 +69,12 @@ void offset_watermark_delay(const SourceShape& source, double rate, Scale& scale
           fmt::format("Scaling makes the watermark of '{}' uneven, which adds about {} to the p99 latency.", name,
                       for_people(interval * 4)));
   }
-  const Duration bound = engine::settings_from<engine::LogSourceSettings>(*source.vertex).out_of_order;
+  const Duration bound = engine::source_settings(*source.vertex).out_of_order;
   WorkloadSpec& workload = own_workload(derived, name);
   const bool has_late_records = workload.out_of_order > bound || workload.late.share.ppb != 0;
   const Duration offset = has_late_records ? 0_s : std::min(delay, bound);
   if (offset != 0_s) {
-    std::vector<Setting>& settings =
-        std::ranges::find(job_of(derived).vertices, name, &engine::VertexSpec::name)->settings;
+    std::vector<Setting>& settings = job_of(derived).vertex(name).settings;
     std::ranges::find(settings, "out_of_order", &Setting::key)->values = {format_option(bound - offset)};
     workload.out_of_order = std::min(workload.out_of_order, bound - offset);
   }
@@ -93,7 +92,7 @@ void scale_rates(const scenarios::Scenario& real, Scale& scale, scenarios::Scena
   for (const SourceShape& source : source_shapes(real)) {
     WorkloadSpec& workload = own_workload(derived, source.vertex->name);
     if (workload.out_of_order != 0_s)
-      workload.scaling.tolerated_lag = engine::settings_from<engine::LogSourceSettings>(*source.vertex).out_of_order;
+      workload.scaling.tolerated_lag = engine::source_settings(*source.vertex).out_of_order;
     // More versions of a table's rows change no match.
     const double rate = std::max(source.rate, source.is_table ? least_simulated_rate(source) * scale.weight : 0);
     if (rate > source.rate) {
@@ -118,7 +117,7 @@ void add_history(const scenarios::Scenario& real, Scale& scale, scenarios::Scena
       if (setting.key == "offset_reset" && !engine_of(real).retention.bounded()) setting.values = {"earliest"};
   Duration lag;  // state waits for the slowest watermark
   for (const SourceShape& source : source_shapes(real))
-    lag = std::max(lag, engine::settings_from<engine::LogSourceSettings>(*source.vertex).out_of_order);
+    lag = std::max(lag, engine::source_settings(*source.vertex).out_of_order);
   for (const SourceShape& source : source_shapes(real)) {
     WorkloadSpec& workload = own_workload(derived, source.vertex->name);
     WorkloadScaling& scaling = workload.scaling;

@@ -82,7 +82,7 @@ void limit_by_operators(const scenarios::Scenario& scenario, WeightLimit& limit)
 
 double least_simulated_rate(const SourceShape& source) {
   if (source.shortest_wait == 0_s) return 0;
-  const auto settings = engine::settings_from<engine::LogSourceSettings>(*source.vertex);
+  const auto settings = engine::source_settings(*source.vertex);
   // A delay up to `out_of_order` is offset. A partition can be silent for two mean gaps.
   Duration gap = std::min(source.shortest_wait / 10, 5_s);
   gap = gap + std::min(gap, settings.out_of_order);
@@ -108,8 +108,7 @@ WeightChoice choose_weight(const scenarios::Scenario& scenario) {
                     fmt::format("the low rate per partition of '{}', whose watermark must advance", name));
     const Duration input = workload_of(scenario, name).duration;
     const double live = source.rate * seconds_in(input);
-    const auto table_rows =
-        static_cast<double>(engine::settings_from<engine::LogSourceSettings>(*source.vertex).table_rows);
+    const auto table_rows = static_cast<double>(engine::source_settings(*source.vertex).table_rows);
     const double history = warm ? weighted_history(source, foldable) : table_rows;
     records += live + (warm ? weighted_history(source, std::vector<bool>(foldable.size())) : table_rows);
     cost += source.rate * seconds_in(budgeted_duration(input)) * rules.live_record_cost +

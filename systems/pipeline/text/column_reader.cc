@@ -42,9 +42,8 @@ void check_bursts(scenarios::SectionReader& reader, const scenarios::Node& node,
 
 SourceKeys source_keys(const engine::JobSpec& job, const WorkloadOfSource& workload_of) {
   SourceKeys keys;
-  for (const engine::VertexSpec& vertex : job.vertices)
-    if (vertex.kind == engine::VertexKind::kSource && workload_of(vertex.name).file.empty())
-      keys[vertex.name] = workload_of(vertex.name).keys;
+  for (const engine::VertexSpec& vertex : job.sources())
+    if (workload_of(vertex.name).file.empty()) keys[vertex.name] = workload_of(vertex.name).keys;
   return keys;
 }
 

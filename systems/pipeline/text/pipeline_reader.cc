@@ -158,8 +158,7 @@ bool PipelineReader::read_job_section() {
     return columns_valid = declare_columns(reader_, reading_.find("workload"), workload, job);
   });
   std::vector<std::string> sources;
-  for (const engine::VertexSpec& vertex : pipeline_.job.vertices)
-    if (vertex.kind == engine::VertexKind::kSource) sources.push_back(vertex.name);
+  for (const engine::VertexSpec& vertex : pipeline_.job.sources()) sources.push_back(vertex.name);
   if (sources.size() > limits::kSources)
     reader_.report(place, fmt::format("the job has {} sources; the limit is {}", sources.size(), limits::kSources));
   for (size_t i = 0; i < pipeline_.source_workloads.size(); ++i) {

@@ -16,10 +16,7 @@ std::string too_many_machines(uint32_t count) {
 
 std::string too_many_tasks(const engine::VertexSpec& vertex) {
   const bool by_partitions = vertex.kind == engine::VertexKind::kSource && vertex.parallelism == 0;
-  const uint32_t tasks =
-      by_partitions
-          ? engine::settings_as<engine::LogSourceSettings>(engine::log_source_options(), vertex.settings).partitions
-          : vertex.parallelism;
+  const uint32_t tasks = by_partitions ? engine::source_settings(vertex).partitions : vertex.parallelism;
   if (tasks <= limits::kParallelism) return {};
   return fmt::format("{} tasks exceed the limit of {} per operator{}", tasks, limits::kParallelism,
                      by_partitions ? "; set the source's parallelism" : "");

@@ -22,7 +22,7 @@ std::string wrong_with_added_partitions(const scenarios::Scenario& scenario, con
     if (vertex.kind != engine::VertexKind::kSource || (!added->source.empty() && added->source != vertex.name))
       continue;
     found = true;
-    if (engine::settings_from<engine::LogSourceSettings>(vertex).captures_changes())
+    if (engine::source_settings(vertex).captures_changes())
       return fmt::format("the source '{}' reads a table's change log, which has only one partition", vertex.name);
     if (partition_counts(scenario, vertex).last() > limits::kParallelism)
       return fmt::format("the topic of '{}' can grow to at most {} partitions", vertex.name, limits::kParallelism);
@@ -32,10 +32,10 @@ std::string wrong_with_added_partitions(const scenarios::Scenario& scenario, con
 
 Duration discovery_wait(const scenarios::Scenario& scenario) {
   Duration longest;
-  for (const engine::VertexSpec& vertex : job_of(scenario).vertices)
-    if (vertex.kind == engine::VertexKind::kSource && partition_counts(scenario, vertex).grows())
-      longest = std::max(longest, engine::settings_from<engine::LogSourceSettings>(vertex).discovery_interval.value_or(
-                                      engine::kDefaultDiscoveryInterval));
+  for (const engine::VertexSpec& vertex : job_of(scenario).sources())
+    if (partition_counts(scenario, vertex).grows())
+      longest = std::max(
+          longest, engine::source_settings(vertex).discovery_interval.value_or(engine::kDefaultDiscoveryInterval));
   return longest;
 }
 

@@ -12,7 +12,7 @@
 namespace wavetank::pipeline {
 
 engine::PartitionCounts partition_counts(const scenarios::Scenario& scenario, const engine::VertexSpec& source) {
-  engine::PartitionCounts counts{engine::settings_from<engine::LogSourceSettings>(source).partitions};
+  engine::PartitionCounts counts{engine::source_settings(source).partitions};
   for (const faults::Fault& fault : scenario.faults.faults)
     if (const auto added = faults::added_partitions_of(fault);
         added && (added->source.empty() || added->source == source.name))
@@ -41,15 +41,14 @@ engine::InputTopics input_topics(const scenarios::Scenario& scenario) {
 
 std::vector<std::string> sources_partitioned_by_system(const scenarios::Scenario& scenario) {
   std::vector<std::string> sources;
-  for (const engine::VertexSpec& vertex : job_of(scenario).vertices)
-    if (vertex.kind == engine::VertexKind::kSource && workload_of(scenario, vertex.name).file.empty() &&
-        engine::settings_from<engine::LogSourceSettings>(vertex).partition_by == "auto")
+  for (const engine::VertexSpec& vertex : job_of(scenario).sources())
+    if (workload_of(scenario, vertex.name).file.empty() && engine::source_settings(vertex).partition_by == "auto")
       sources.push_back(vertex.name);
   return sources;
 }
 
 Partitioning partitioning_of(const scenarios::Scenario& scenario, const engine::VertexSpec& source) {
-  const std::string by = engine::settings_from<engine::LogSourceSettings>(source).partition_by;
+  const std::string by = engine::source_settings(source).partition_by;
   Partitioning partitioning{.counts = partition_counts(scenario, source)};
   const bool keyed_by_default =
       systems::traits_of(scenario).stream.partitions_by_key || !workload_of(scenario, source.name).file.empty();
