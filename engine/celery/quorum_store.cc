@@ -36,13 +36,6 @@ std::vector<NodeId> first_nodes(uint32_t count) {
   return nodes;
 }
 
-template <class... Messages>
-std::optional<engine::RaftMessage> decode_raft(const Message& message, const std::variant<Messages...>* /*types*/) {
-  std::optional<engine::RaftMessage> decoded;
-  ((message.type == type_of<Messages> ? void(decoded = decode<Messages>(message.head).value()) : void()), ...);
-  return decoded;
-}
-
 class QuorumStore final : public Store {
  public:
   explicit QuorumStore(const Config& config)
@@ -54,8 +47,7 @@ class QuorumStore final : public Store {
     env_ = &env;
     listener_ = &listener;
     member_.open(env, [this](NodeId to, const engine::RaftMessage& message) {
-      env_->send({to}, std::visit([](const auto& content) { return make_message(content); }, message),
-                 Delivery::kStream);
+      env_->send({to}, engine::encode_raft(message), Delivery::kStream);
     });
     // The first entry of an incarnation closes the consumers of the previous one, so it is sent even if it is empty.
     in_flight_ = encode(Forward{env.self().node, env.incarnation(), ++sequence_});
@@ -104,8 +96,7 @@ class QuorumStore final : public Store {
       return;
     }
     if (message.type == type_of<Forward>) return propose(message.head);
-    if (const auto decoded = decode_raft(message, static_cast<engine::RaftMessage*>(nullptr)))
-      member_.raft()->receive(from, *decoded, env_->now());
+    if (const auto decoded = engine::decode_raft(message)) member_.raft()->receive(from, *decoded, env_->now());
   }
 
   void unreachable(NodeId peer, uint32_t incarnation) override {

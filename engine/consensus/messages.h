@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <variant>
 #include <vector>
 
@@ -125,6 +126,10 @@ struct RecoveryReply {
 
 using RaftMessage = std::variant<RequestVote, VoteReply, AppendEntries, AppendReply, InstallSnapshot, TimeoutNow,
                                  RecoveryRequest, RecoveryReply, Fetch, DivergingEpoch>;
+
+Message encode_raft(const RaftMessage& message);
+/// Nothing if the message is not one of Raft's, or is malformed.
+std::optional<RaftMessage> decode_raft(const Message& message);
 
 BOOST_DESCRIBE_STRUCT(LogEntry, (), (index, term, content, voters))
 BOOST_DESCRIBE_STRUCT(LogSnapshot, (), (index, term, state, voters))

@@ -15,16 +15,6 @@ namespace {
 
 constexpr Duration kNimbusTick = 250_ms;
 
-template <class... Contents>
-std::optional<engine::RaftMessage> raft_message_in(const Message& message, const std::variant<Contents...>* /*any*/) {
-  std::optional<engine::RaftMessage> read;
-  const auto try_as = [&]<class Content>(const Content*) {
-    if (message.type == type_of<Content>) read = decode<Content>(message.head).value();
-  };
-  (try_as(static_cast<const Contents*>(nullptr)), ...);
-  return read;
-}
-
 class Nimbus final : public Actor {
  public:
   explicit Nimbus(const Setup& setup)
@@ -34,15 +24,14 @@ class Nimbus final : public Actor {
 
   void start(Env& env) override {
     env_ = &env;
-    member_.open(env, [&env](NodeId to, const engine::RaftMessage& message) {
-      std::visit([&](const auto& content) { env.send({to}, make_message(content)); }, message);
-    });
+    member_.open(
+        env, [&env](NodeId to, const engine::RaftMessage& message) { env.send({to}, engine::encode_raft(message)); });
     work();
   }
 
   void receive(Address from, Message message) override {
     if (member_.raft() == nullptr) return;
-    if (const auto said = raft_message_in(message, static_cast<const engine::RaftMessage*>(nullptr))) {
+    if (const auto said = engine::decode_raft(message)) {
       member_.raft()->receive(from.node, *said, env_->now());
       return work();
     }

@@ -12,13 +12,6 @@ using engine::Raft;
 
 constexpr Duration kDiskRetry = 100_ms;
 
-template <class... Types>
-std::optional<engine::RaftMessage> decode_raft(const Message& message, const std::variant<Types...>* /*types*/) {
-  std::optional<engine::RaftMessage> decoded;
-  (void)(on_message<Types>(message, [&](Types& content) { decoded = std::move(content); }) || ...);
-  return decoded;
-}
-
 }  // namespace
 
 QuorumPeer::QuorumPeer(Env& env, const Ensemble& ensemble, TimerId timer)
@@ -39,8 +32,7 @@ bool QuorumPeer::receive(NodeId from, const Message& message) {
     if (raft_->leader() == from) connection_lost(from);
   });
   if (looking) return true;
-  const std::optional<engine::RaftMessage> decoded =
-      decode_raft(message, static_cast<const engine::RaftMessage*>(nullptr));
+  const std::optional<engine::RaftMessage> decoded = engine::decode_raft(message);
   if (!decoded || !raft_) return decoded.has_value();
   raft_->receive(from, *decoded, now);
   const auto* append = std::get_if<engine::AppendEntries>(&*decoded);
@@ -126,7 +118,7 @@ void QuorumPeer::campaign() {
 }
 
 void QuorumPeer::send_raft(NodeId to, const engine::RaftMessage& message) {
-  env_.send({to}, std::visit([](const auto& content) { return make_message(content); }, message), Delivery::kStream);
+  env_.send({to}, engine::encode_raft(message), Delivery::kStream);
 }
 
 QuorumPeer::Committed QuorumPeer::work() {

@@ -14,15 +14,6 @@
 namespace wavetank::engine::barrier::balancer {
 namespace {
 
-/// Nothing if the message is damaged.
-template <class Content>
-std::optional<Content> content_of(const Message& sealed) {
-  const std::optional<Message> message = without_checksum(sealed);
-  if (!message) return std::nullopt;
-  Result<Content> content = decode<Content>(message->head);
-  return content ? std::optional(std::move(*content)) : std::nullopt;
-}
-
 /// Hosts a role, for which it is also the Env.
 class Endpoint : public Actor, protected ForwardingEnv {
  public:
@@ -75,7 +66,7 @@ class HealthEndpoint final : public Endpoint {
  protected:
   bool serve(Address from, const Message& message) override {
     if (message.type != type_of<HealthCheck>) return false;
-    if (const auto request = content_of<HealthCheck>(message); request && (!several_ || now() < leads_until_))
+    if (const auto request = decode_sealed<HealthCheck>(message); request && (!several_ || now() < leads_until_))
       reply(from, make_message(HealthReply{request->check, running_}));
     return true;
   }
@@ -95,7 +86,7 @@ class PositionsEndpoint final : public Endpoint {
  protected:
   bool serve(Address from, const Message& message) override {
     if (message.type == type_of<FetchRequest> && from.node != observer_)
-      if (const auto fetch = content_of<FetchRequest>(message)) fetches_[fetch->partition] = {fetch->offset, now()};
+      if (const auto fetch = decode_sealed<FetchRequest>(message)) fetches_[fetch->partition] = {fetch->offset, now()};
     if (message.type != type_of<PositionsRequest>) return false;
     PositionsReply answer;
     for (const auto& [partition, fetch] : fetches_)

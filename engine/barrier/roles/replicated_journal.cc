@@ -16,23 +16,12 @@ constexpr uint64_t kMostEntries = 50;
 /// Two would survive no loss at all.
 constexpr size_t kFewestVoters = 3;
 
-template <class... Contents>
-std::optional<RaftMessage> read_message(const Message& message, const std::variant<Contents...>* /*any of them*/) {
-  std::optional<RaftMessage> read;
-  const auto try_as = [&]<class Content>(const Content*) {
-    if (message.type != type_of<Content>) return;
-    if (auto content = decode<Content>(message.head)) read = std::move(*content);
-  };
-  (try_as(static_cast<const Contents*>(nullptr)), ...);
-  return read;
-}
-
 }  // namespace
 
 void ReplicatedJournal::open(Env& env) {
   env_ = &env;
   member_.open(env, [&env](NodeId to, const RaftMessage& message) {
-    std::visit([&](const auto& content) { env.send({to, kRoleActor}, make_message(content)); }, message);
+    env.send({to, kRoleActor}, encode_raft(message));
   });
 }
 
@@ -61,7 +50,7 @@ std::vector<Journal::News> ReplicatedJournal::completed(DiskOperation operation,
 
 std::vector<Journal::News> ReplicatedJournal::receive(Address from, const Message& message, bool& taken) {
   if (member_.raft() == nullptr) return {};
-  if (const std::optional<RaftMessage> said = read_message(message, static_cast<const RaftMessage*>(nullptr))) {
+  if (const std::optional<RaftMessage> said = decode_raft(message)) {
     taken = true;
     member_.raft()->receive(from.node, *said, env_->now());
   } else {

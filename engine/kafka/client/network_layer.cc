@@ -27,19 +27,11 @@ constexpr MessageType kBrokerMetadata = message_type("controller.metadata");
 /// Idle clients, by the partition of their first request.
 using ClientPool = std::map<std::pair<ClientKind, PartitionId>, NetworkClient>;
 
-template <class Content>
-std::optional<Content> decode_sealed(const Message& message) {
-  const std::optional<Message> sound = engine::without_checksum(message);
-  if (!sound) return std::nullopt;
-  Result<Content> content = decode<Content>(sound->head);
-  return content ? std::optional(std::move(*content)) : std::nullopt;
-}
-
 /// Requests are datagrams, whose receivers discard old copies as TCP would. A coordinator that has been reloaded cannot
 /// tell an old first JoinGroup of a static member from that of a new process, and would fence the running member.
 Delivery delivery_of(const Message& request) {
   if (request.type != type_of<JoinGroup>) return Delivery::kDatagram;
-  const Membership from = decode_sealed<JoinGroup>(request).value().from;
+  const Membership from = engine::decode_sealed<JoinGroup>(request).value().from;
   return from.instance != 0 && from.generation == 0 ? Delivery::kStream : Delivery::kDatagram;
 }
 
@@ -126,7 +118,7 @@ class NetworkLayer final : public Actor, private engine::ForwardingEnv {
     return request.message.type == type_of<engine::FetchRequest> && layout_.replicas > 1 &&
            std::ranges::count(layout_.internal_topics, partition.topic, &engine::InternalTopic::topic) != 0 &&
            !end_queried_.contains(partition) &&
-           decode_sealed<engine::FetchRequest>(request.message).value().max_bytes == 0 &&
+           engine::decode_sealed<engine::FetchRequest>(request.message).value().max_bytes == 0 &&
            end_queried_.insert(partition).second;
   }
 
@@ -142,7 +134,7 @@ class NetworkLayer final : public Actor, private engine::ForwardingEnv {
         .at_most_once = message.type == type_of<engine::ProduceRequest> && layout_.kafka->acks.front() == '0',
         .sender_retries = lacks_idempotence(message)};
     if (message.type == type_of<JoinGroup>) {
-      const JoinGroup join = decode_sealed<JoinGroup>(message).value();
+      const JoinGroup join = engine::decode_sealed<JoinGroup>(message).value();
       session_timeout_ = join.session_timeout;
       request.timeout = std::max(request.timeout, join.rebalance_timeout + kJoinTimeoutMargin);
     }
@@ -177,7 +169,7 @@ class NetworkLayer final : public Actor, private engine::ForwardingEnv {
 
   template <class Content>
   bool deliver(NodeId from, const Message& message) {
-    if (const std::optional<Content> reply = decode_sealed<Content>(message))
+    if (const std::optional<Content> reply = engine::decode_sealed<Content>(message))
       if (Slot& slot = slots_.at(static_cast<size_t>(reply->client)); slot.client)
         slot.client->receive(from, *reply, turn());
     finish_turn();

@@ -7,6 +7,7 @@
 #include <optional>
 
 #include "engine/consensus/consensus_member.h"
+#include "engine/forwarding_env.h"
 #include "engine/kafka/replication/active_controller.h"
 #include "engine/kafka/replication/events.h"
 
@@ -23,40 +24,11 @@ constexpr Duration kDiskRetry = 200_ms;
 constexpr uint64_t kEntriesPerSnapshot = 200;
 
 /// Withholds Raft's own events, which adapters attribute to coordinators and to Raft partitions.
-class WithoutEvents final : public Env {
+class WithoutEvents final : public engine::ForwardingEnv {
  public:
-  explicit WithoutEvents(Env& env) : env_(&env) {}
-
-  Address self() const override { return env_->self(); }
-  uint32_t incarnation() const override { return env_->incarnation(); }
-  uint32_t boot() const override { return env_->boot(); }
-  bool replacement() const override { return env_->replacement(); }
-  Time now() const override { return env_->now(); }
-  Time wall_clock() const override { return env_->wall_clock(); }
-  void arm(TimerId timer, Time at) override { env_->arm(timer, at); }
-  void disarm(TimerId timer) override { env_->disarm(timer); }
-  void send(Address to, Message message, Delivery delivery) override { env_->send(to, std::move(message), delivery); }
-  ActorId spawn(std::unique_ptr<Actor> actor) override { return env_->spawn(std::move(actor)); }
-  void stop(ActorId actor) override { env_->stop(actor); }
-  Disk& disk() override { return env_->disk(); }
-  Random& random() override { return env_->random(); }
-  void spend(CpuTime work) override { env_->spend(work); }
+  explicit WithoutEvents(Env& env) { over(env); }
   void report(Event /*event*/) override {}
-
- private:
-  Env* env_;
 };
-
-template <class... Contents>
-std::optional<RaftMessage> decode_raft(const Message& message, const std::variant<Contents...>* /*types*/) {
-  std::optional<RaftMessage> decoded;
-  const auto try_as = [&]<class Content>(const Content* /*type*/) {
-    if (message.type != type_of<Content>) return;
-    if (auto content = decode<Content>(message.head)) decoded = std::move(*content);
-  };
-  (try_as(static_cast<const Contents*>(nullptr)), ...);
-  return decoded;
-}
 
 void report_broker(Env& env, const BrokerRegistration& before, const BrokerRegistration& after) {
   if (after.epoch != before.epoch) return env.report(kBrokerRegistered(after.node, after.epoch, after.stopped_cleanly));
@@ -90,13 +62,13 @@ class ControllerRole final : public Actor {
   void start(Env& env) override {
     env_ = &env;
     member_.open(quiet_.emplace(env), [&env](NodeId to, const RaftMessage& message) {
-      std::visit([&](const auto& content) { env.send({to, kRoleActor}, make_message(content)); }, message);
+      env.send({to, kRoleActor}, engine::encode_raft(message));
     });
   }
 
   void receive(Address from, Message message) override {
     if (member_.raft() == nullptr) return;
-    if (const auto decoded = decode_raft(message, static_cast<const RaftMessage*>(nullptr))) {
+    if (const auto decoded = engine::decode_raft(message)) {
       member_.raft()->receive(from.node, *decoded, env_->now());
       return work();
     }
