@@ -7,6 +7,7 @@
 
 #include "faults/injector.h"
 #include "faults/load_faults.h"
+#include "scenarios/run/named_invariants.h"
 #include "scenarios/run/simulation.h"
 
 namespace wavetank::scenarios {
@@ -16,15 +17,6 @@ namespace {
 constexpr Duration kRetryAllowance = 30_s;
 /// A fault that an event triggers is dated by that event's handler, which can be ahead of the others.
 constexpr Duration kHandlerLead = 1_s;
-
-class DeferredCheck final : public Invariant {
- public:
-  explicit DeferredCheck(std::function<Finding()> judge) : judge_(std::move(judge)) {}
-  Finding finish(const Availability& /*availability*/) override { return judge_(); }
-
- private:
-  std::function<Finding()> judge_;
-};
 
 }  // namespace
 
@@ -62,8 +54,7 @@ Finding SpontaneousFailures::judge() const {
 }
 
 NamedInvariant SpontaneousFailures::invariant() const {
-  return {std::string(kInvariant.name), std::string(kInvariant.sentence),
-          std::make_unique<DeferredCheck>([this] { return judge(); })};
+  return final_invariant(kInvariant, [this](const Availability&) { return judge(); });
 }
 
 std::optional<Cause> SpontaneousFailures::explain(const Finding& violation) const {

@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "engine/celery/protocol.h"
+#include "scenarios/run/named_invariants.h"
 #include "scenarios/run/spontaneous_failures.h"
 #include "systems/celery/differences.h"
 #include "systems/celery/sockets.h"
@@ -23,15 +24,6 @@ namespace {
 constexpr size_t kMaxSeriesPoints = 400;
 constexpr uint32_t kPollsBetweenProbes = 20;  // while the queue is known to hold messages
 constexpr Duration kReconnectAllowance = 35_s;
-
-class FinalCheck final : public Invariant {
- public:
-  explicit FinalCheck(std::function<Finding(const Availability&)> judge) : judge_(std::move(judge)) {}
-  Finding finish(const Availability& availability) override { return judge_(availability); }
-
- private:
-  std::function<Finding(const Availability&)> judge_;
-};
 
 /// The longest that the settings let a task wait without any task making progress.
 Duration longest_standstill(const Config& config) {
@@ -158,12 +150,11 @@ class CeleryInstance final : public Instance, public scenarios::TimedOutput {
     std::vector<NamedInvariant> all;
     for (const Judge judge : {&judge_losses, &judge_effects, &judge_guarantee}) {
       const InvariantName& name = invariant_names()[all.size()];
-      all.push_back({std::string(name.name), std::string(name.sentence),
-                     std::make_unique<FinalCheck>([this, judge](const Availability& availability) {
-                       availability_ = availability;
-                       if (!outcomes_) outcomes_ = audit_.conclude(database_, availability.absences(), drained_);
-                       return judge(*outcomes_, config_.celery);
-                     })});
+      all.push_back(scenarios::final_invariant(name, [this, judge](const Availability& availability) {
+        availability_ = availability;
+        if (!outcomes_) outcomes_ = audit_.conclude(database_, availability.absences(), drained_);
+        return judge(*outcomes_, config_.celery);
+      }));
     }
 
     all.push_back(failures_.invariant());

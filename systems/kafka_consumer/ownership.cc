@@ -8,11 +8,12 @@
 
 #include "engine/kafka/protocol/events.h"
 #include "engine/kafka_consumer/events.h"
+#include "scenarios/run/named_invariants.h"
 
 namespace wavetank::kafka_consumer {
 namespace {
 
-class PartitionOwnership final : public Invariant {
+class PartitionOwnership final : public scenarios::CheckerInvariant {
  public:
   explicit PartitionOwnership(const Application& application) : application_(application) {}
 
@@ -40,7 +41,6 @@ class PartitionOwnership final : public Invariant {
       for (const auto& [partition, owner] : owners_) removed_.insert(owner.member);
     }
   }
-  Finding finish(const Availability& availability) override { return check_.finding(availability); }
 
  private:
   struct Owner {
@@ -68,14 +68,12 @@ class PartitionOwnership final : public Invariant {
   const Application& application_;
   std::map<engine::PartitionId, Owner> owners_;
   std::set<int64_t> removed_;  ///< members
-  Checker check_;
 };
 
 }  // namespace
 
 NamedInvariant check_ownership(const Application& application) {
-  return {std::string(kPartitionOwnership.name), std::string(kPartitionOwnership.sentence),
-          std::make_unique<PartitionOwnership>(application)};
+  return scenarios::named_invariant(kPartitionOwnership, std::make_unique<PartitionOwnership>(application));
 }
 
 }  // namespace wavetank::kafka_consumer

@@ -10,6 +10,7 @@
 
 #include "engine/kafka_streams/events.h"
 #include "engine/record/watermarks.h"
+#include "scenarios/run/named_invariants.h"
 
 namespace wavetank::kafka_streams {
 namespace {
@@ -41,7 +42,7 @@ constexpr InvariantName kStreamTime{
     "it took, so a wrong drop violates the guarantee too.\n\nUsual causes: the grace period is ignored, or windows "
     "close before the input ends."};
 
-class TaskOwnership final : public Invariant {
+class TaskOwnership final : public scenarios::CheckerInvariant {
  public:
   explicit TaskOwnership(const Topology& topology) : topology_(topology) {}
 
@@ -61,14 +62,12 @@ class TaskOwnership final : public Invariant {
                               to_string(event.at), topology_.name_of(task), event.attempt));
     }
   }
-  Finding finish(const Availability& availability) override { return check_.finding(availability); }
 
  private:
   const Topology& topology_;
   std::map<std::pair<TaskId, uint32_t>, std::pair<NodeId, int64_t>> owners_;
   std::map<TaskId, uint32_t> newest_;
   std::map<std::tuple<TaskId, NodeId, ActorId>, bool> superseded_;  ///< when its last commit began
-  Checker check_;
 };
 
 /// The commits and starts of each task, in the order of the run.
@@ -254,7 +253,7 @@ class AtomicCommit final : public CommitLedger {
   Checker check_;
 };
 
-class StreamTime final : public Invariant {
+class StreamTime final : public scenarios::CheckerInvariant {
  public:
   StreamTime(const Application& application, std::shared_ptr<const LogEvidence> evidence)
       : application_(application), evidence_(std::move(evidence)) {}
@@ -274,12 +273,10 @@ class StreamTime final : public Invariant {
                             to_string(event.at), topology.job.vertices[static_cast<size_t>(vertex)].name,
                             topology.name_of(static_cast<TaskId>(task)), records, to_string(grace)));
   }
-  Finding finish(const Availability& availability) override { return check_.finding(availability); }
 
  private:
   const Application& application_;
   std::shared_ptr<const LogEvidence> evidence_;
-  Checker check_;
 };
 
 }  // namespace
@@ -289,13 +286,10 @@ std::vector<InvariantName> invariant_names() { return {kTaskOwnership, kRestored
 std::vector<NamedInvariant> make_invariants(const Application& application, std::optional<LogEvidence> evidence) {
   const auto shared = evidence ? std::make_shared<const LogEvidence>(std::move(*evidence)) : nullptr;
   std::vector<NamedInvariant> all;
-  const auto add = [&](const InvariantName& name, std::unique_ptr<Invariant> check) {
-    all.push_back({std::string(name.name), std::string(name.sentence), std::move(check)});
-  };
-  add(kTaskOwnership, std::make_unique<TaskOwnership>(application.topology));
-  add(kRestoredState, std::make_unique<RestoredState>(application, shared));
-  add(kAtomicCommit, std::make_unique<AtomicCommit>(application, shared));
-  add(kStreamTime, std::make_unique<StreamTime>(application, shared));
+  all.push_back(scenarios::named_invariant(kTaskOwnership, std::make_unique<TaskOwnership>(application.topology)));
+  all.push_back(scenarios::named_invariant(kRestoredState, std::make_unique<RestoredState>(application, shared)));
+  all.push_back(scenarios::named_invariant(kAtomicCommit, std::make_unique<AtomicCommit>(application, shared)));
+  all.push_back(scenarios::named_invariant(kStreamTime, std::make_unique<StreamTime>(application, shared)));
   return all;
 }
 

@@ -6,6 +6,7 @@
 #include <set>
 
 #include "engine/pulsar/events.h"
+#include "scenarios/run/named_invariants.h"
 
 namespace wavetank::pulsar {
 namespace {
@@ -30,7 +31,7 @@ constexpr InvariantName kExactlyOnce{
     "turns the check off.",
     true};
 
-class ClosedLedgers final : public Invariant {
+class ClosedLedgers final : public scenarios::CheckerInvariant {
  public:
   explicit ClosedLedgers(const History& history) : history_(history), last_(history.closed) {}
 
@@ -63,7 +64,6 @@ class ClosedLedgers final : public Invariant {
  private:
   const History& history_;
   std::map<LedgerId, EntryId> last_;
-  Checker check_;
 };
 
 class Fencing final : public Invariant {
@@ -88,7 +88,7 @@ class Fencing final : public Invariant {
   std::map<LedgerId, EntryId> recovered_;
 };
 
-class StoredCursor final : public Invariant {
+class StoredCursor final : public scenarios::CheckerInvariant {
  public:
   void observe(const Event& event) override {
     const int64_t partition = event.values[0];
@@ -102,12 +102,9 @@ class StoredCursor final : public Invariant {
                                 to_string(position), to_string(required)));
   }
 
-  Finding finish(const Availability& availability) override { return check_.finding(availability); }
-
  private:
   std::map<int64_t, Position> stored_;                       // by partition
   std::map<std::pair<NodeId, int64_t>, Position> required_;  // when a broker began to load a partition
-  Checker check_;
 };
 
 }  // namespace
@@ -120,18 +117,15 @@ std::vector<InvariantName> invariant_names() {
 std::vector<NamedInvariant> make_invariants(const Settings& settings, const History& history, const Accounts& accounts,
                                             bool drained, Time recoverable_until) {
   std::vector<NamedInvariant> all;
-  const auto add = [&](const InvariantName& name, std::unique_ptr<Invariant> check) {
-    all.push_back({std::string(name.name), std::string(name.sentence), std::move(check)});
-  };
   const auto add_final = [&](const InvariantName& name, std::function<Finding(const Availability&)> check) {
-    add(name, zookeeper::final_invariant(name, std::move(check)).check);
+    all.push_back(scenarios::final_invariant(name, std::move(check)));
   };
   add_final(kAcknowledgedEntries, [&, recoverable_until](const Availability& up) {
     return accounts.acknowledged_entries(up, recoverable_until);
   });
-  add(kClosedLedgers, std::make_unique<ClosedLedgers>(history));
-  add(kFencing, std::make_unique<Fencing>());
-  add(kStoredCursor, std::make_unique<StoredCursor>());
+  all.push_back(scenarios::named_invariant(kClosedLedgers, std::make_unique<ClosedLedgers>(history)));
+  all.push_back(scenarios::named_invariant(kFencing, std::make_unique<Fencing>()));
+  all.push_back(scenarios::named_invariant(kStoredCursor, std::make_unique<StoredCursor>()));
   if (settings.pulsar.deduplication)
     add_final(kDeduplication, [&](const Availability& up) { return accounts.deduplication(up); });
   add_final(kAtLeastOnce, [&, drained](const Availability& up) { return accounts.at_least_once(up, drained); });

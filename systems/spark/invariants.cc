@@ -8,6 +8,7 @@
 
 #include "engine/spark/events.h"
 #include "engine/spark/messages.h"
+#include "scenarios/run/named_invariants.h"
 
 namespace wavetank::spark {
 namespace {
@@ -34,11 +35,10 @@ class DurableFiles {
   std::map<FileId, std::set<NodeId>> holders_;
 };
 
-class ProtocolCheck : public Invariant {
+class ProtocolCheck : public scenarios::CheckerInvariant {
  public:
   explicit ProtocolCheck(const Application& application)
       : stages_(application.stages), files_(application.stores.size()) {}
-  Finding finish(const Availability& availability) final { return check_.finding(availability); }
 
  protected:
   template <class... Values>
@@ -60,7 +60,6 @@ class ProtocolCheck : public Invariant {
 
   const Stages& stages_;
   DurableFiles files_;
-  Checker check_;
 };
 
 class OffsetLogCheck final : public ProtocolCheck {

@@ -8,6 +8,7 @@
 #include "engine/checksums.h"
 #include "engine/storm/events.h"
 #include "engine/storm/scheduler.h"
+#include "scenarios/run/named_invariants.h"
 #include "scenarios/run/spontaneous_failures.h"
 #include "systems/pipeline/caveats.h"
 #include "systems/pipeline/checks/output_counts.h"
@@ -212,8 +213,8 @@ class StormEngine final : public pipeline::StreamEngine {
   std::vector<NamedInvariant> invariants(const pipeline::ReadBack& /*run*/) override {
     std::vector<NamedInvariant> all = protocol_invariants(setup_);
     all.push_back(failures_.invariant());
-    all.push_back(pipeline::final_invariant(kValidResults.name, kValidResults.sentence,
-                                            [this] { return judge_validity(facts_); }));
+    all.push_back(
+        scenarios::final_invariant(kValidResults, [this](const Availability&) { return judge_validity(facts_); }));
     return all;
   }
 

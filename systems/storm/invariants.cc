@@ -8,6 +8,7 @@
 #include <map>
 
 #include "engine/storm/events.h"
+#include "scenarios/run/named_invariants.h"
 
 namespace wavetank::storm {
 namespace {
@@ -103,10 +104,6 @@ class MaxSpoutPending {
   std::map<Address, int64_t> pending_;
 };
 
-NamedInvariant named_check(const InvariantName& name, std::function<void(const Event&, Checker&)> observe) {
-  return invariant(std::string(name.name), std::string(name.sentence), std::move(observe));
-}
-
 }  // namespace
 
 std::vector<InvariantName> invariant_names() {
@@ -115,9 +112,10 @@ std::vector<InvariantName> invariant_names() {
 
 std::vector<NamedInvariant> protocol_invariants(const Setup& setup) {
   std::vector<NamedInvariant> all;
-  all.push_back(named_check(kCommittedOffsets, CommittedOffsets(setup)));
-  all.push_back(named_check(kSingleAssignment, SingleAssignment()));
-  if (setup.config.max_spout_pending != 0) all.push_back(named_check(kMaxSpoutPending, MaxSpoutPending(setup)));
+  all.push_back(scenarios::event_invariant(kCommittedOffsets, CommittedOffsets(setup)));
+  all.push_back(scenarios::event_invariant(kSingleAssignment, SingleAssignment()));
+  if (setup.config.max_spout_pending != 0)
+    all.push_back(scenarios::event_invariant(kMaxSpoutPending, MaxSpoutPending(setup)));
   return all;
 }
 

@@ -8,18 +8,6 @@
 #include "env/nearest_rank.h"
 
 namespace wavetank::zookeeper {
-namespace {
-
-class FinalInvariant final : public Invariant {
- public:
-  explicit FinalInvariant(std::function<Finding(const Availability&)> check) : check_(std::move(check)) {}
-  Finding finish(const Availability& availability) override { return check_(availability); }
-
- private:
-  std::function<Finding(const Availability&)> check_;
-};
-
-}  // namespace
 
 const OptionTable& node_count_options() {
   static const OptionTable table("nodes", {option("count", &NodeCount::count, "The number of nodes.")});
@@ -83,10 +71,6 @@ Service ensemble_service(const Ensemble& ensemble, Duration session_timeout) {
           .failover = ensemble.sync_timeout() + 1_s,
           .recovery = 1_s,
           .retry = ensemble.negotiate(session_timeout) + 2_s};
-}
-
-NamedInvariant final_invariant(const InvariantName& name, std::function<Finding(const Availability&)> check) {
-  return {std::string(name.name), std::string(name.sentence), std::make_unique<FinalInvariant>(std::move(check))};
 }
 
 const InvariantName kReplicaAgreement{

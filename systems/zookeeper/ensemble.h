@@ -31,9 +31,6 @@ std::vector<SettingProblem> ensemble_advice(const Ensemble& ensemble, uint32_t s
 
 Service ensemble_service(const Ensemble& ensemble, Duration session_timeout);
 
-/// Checks `check` after the run.
-NamedInvariant final_invariant(const InvariantName& name, std::function<Finding(const Availability&)> check);
-
 extern const InvariantName kReplicaAgreement;
 /// `first_server` is the node zookeeper-1.
 NamedInvariant replica_agreement(NodeId first_server);

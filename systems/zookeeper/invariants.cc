@@ -4,10 +4,14 @@
 #include <algorithm>
 
 #include "engine/zookeeper/events.h"
+#include "scenarios/run/named_invariants.h"
 #include "wavetank/linearizability.h"
 
 namespace wavetank::zookeeper {
 namespace {
+
+using scenarios::event_invariant;
+using scenarios::final_invariant;
 
 constexpr InvariantName kLinearizability{
     "linearizability", "Writes, versioned writes and reads after a sync are linearizable.",
@@ -29,28 +33,25 @@ constexpr InvariantName kNoLostUpdate{
     "no-lost-update", "Every write to a protected counter increments its current value.",
     "A former holder's late write overwrites newer data, unless the store checks fencing tokens.", true};
 
-NamedInvariant named(const InvariantName& name, std::function<void(const Event&, Checker&)> observe) {
-  return invariant(std::string(name.name), std::string(name.sentence), std::move(observe));
-}
-
 using SessionAndKey = std::pair<int64_t, int64_t>;
 
 NamedInvariant session_order(const Roster& roster) {
-  return named(kSessionOrder,
-               [&, newest = std::map<SessionAndKey, int64_t>()](const Event& event, Checker& check) mutable {
-                 if (!kRegisterRead.matches(event) && !kRegisterWritten.matches(event)) return;
-                 int64_t& seen = newest[{event.values[2], event.values[0]}];
-                 if (event.values[1] >= seen)
-                   check.pass();
-                 else
-                   check.fail(fmt::format("{}: {} saw version {} of /register-{} after version {}", to_string(event.at),
-                                          roster.nodes[event.node].name, event.values[1], event.values[0], seen));
-                 seen = std::max(seen, event.values[1]);
-               });
+  return event_invariant(
+      kSessionOrder, [&, newest = std::map<SessionAndKey, int64_t>()](const Event& event, Checker& check) mutable {
+        if (!kRegisterRead.matches(event) && !kRegisterWritten.matches(event)) return;
+        int64_t& seen = newest[{event.values[2], event.values[0]}];
+        if (event.values[1] >= seen)
+          check.pass();
+        else
+          check.fail(fmt::format("{}: {} saw version {} of /register-{} after version {}", to_string(event.at),
+                                 roster.nodes[event.node].name, event.values[1], event.values[0], seen));
+        seen = std::max(seen, event.values[1]);
+      });
 }
 
 NamedInvariant watches(const Roster& roster) {
-  return named(kWatches, [&, armed = std::map<SessionAndKey, int64_t>()](const Event& event, Checker& check) mutable {
+  return event_invariant(kWatches, [&, armed = std::map<SessionAndKey, int64_t>()](const Event& event,
+                                                                                   Checker& check) mutable {
     const auto expect = [&](bool condition, const char* problem) {
       if (condition) return check.pass();
       check.fail(fmt::format("{}: {} {} /register-{}", to_string(event.at), roster.nodes[event.node].name, problem,
@@ -148,18 +149,16 @@ std::vector<InvariantName> invariant_names() {
 
 std::vector<NamedInvariant> make_invariants(const Settings& settings, const Roster& roster,
                                             const ClientHistory& history, const Holders& holders) {
-  const auto make = [](const InvariantName& name, std::unique_ptr<Invariant> check) {
-    return NamedInvariant{std::string(name.name), std::string(name.sentence), std::move(check)};
-  };
   const bool synced = settings.client.reads == "sync";
   std::vector<NamedInvariant> all;
   all.push_back(replica_agreement(roster.nodes_of(kServerRole).front()));
   all.push_back(final_invariant(kLinearizability, [&](const Availability&) { return check_linearizability(history); }));
   all.push_back(session_order(roster));
   if (synced || settings.expect.fresh_reads)
-    all.push_back(make(kFreshReads, std::make_unique<FreshReads>(synced, roster)));
+    all.push_back(scenarios::named_invariant(kFreshReads, std::make_unique<FreshReads>(synced, roster)));
   all.push_back(watches(roster));
-  all.push_back(make(kSessionExpiry, std::make_unique<SessionExpiry>(settings.session_timeout())));
+  all.push_back(
+      scenarios::named_invariant(kSessionExpiry, std::make_unique<SessionExpiry>(settings.session_timeout())));
   all.push_back(
       final_invariant(kMutualExclusion, [&](const Availability& up) { return holders.mutual_exclusion(up); }));
   all.push_back(final_invariant(kNoLostUpdate, [&](const Availability& up) { return holders.no_lost_update(up); }));

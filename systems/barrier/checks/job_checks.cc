@@ -5,6 +5,7 @@
 
 #include "engine/kafka/config.h"
 #include "oracle/rows/row_difference.h"
+#include "scenarios/run/named_invariants.h"
 #include "scenarios/run/probe_sample.h"
 #include "systems/barrier/checks/circumstances.h"
 #include "systems/barrier/checks/declared_services.h"
@@ -124,7 +125,7 @@ void JobChecks::add_log_invariants(const pipeline::ReadBack& run, const pipeline
     };
   }
   const scenarios::InvariantDescription& order = pipeline::key_order_description();
-  all.push_back(pipeline::final_invariant(order.name, order.sentence, [this, &order, waivers] {
+  all.push_back(scenarios::final_invariant({order.name, order.sentence}, [this, &order, waivers](const Availability&) {
     return pipeline::judge_sinks(order, pipeline::check_key_order, gathered_->outputs, waivers);
   }));
   all.push_back(check_transaction_outcome(controls, waivers));

@@ -7,6 +7,7 @@
 #include "engine/barrier/balancer/protocol.h"
 #include "faults/judge.h"
 #include "scenarios/run/explanation.h"
+#include "scenarios/run/named_invariants.h"
 #include "scenarios/run/trace/overview.h"
 #include "systems/barrier/checks/causes/causes.h"
 #include "systems/barrier/copies/instance.h"
@@ -282,7 +283,8 @@ std::vector<NamedInvariant> JudgedCopies::invariants() {
     else if (finding.invariant == "output-size" && finished)
       all.push_back(pipeline::check_output_size(pipeline::expected_sizes(whole())));
     else
-      all.push_back(pipeline::final_invariant(finding.invariant, finding.sentence, [finding] { return finding; }));
+      all.push_back(scenarios::final_invariant({finding.invariant, finding.sentence},
+                                               [finding](const Availability&) { return finding; }));
 
   const bool exact = pipeline::claimed_guarantee(scenario) == oracle::Guarantee::kExactlyOnce &&
                      pipeline::judged_guarantee(scenario) == oracle::Guarantee::kExactlyOnce && finished &&

@@ -67,9 +67,6 @@ NamedInvariant make_invariant(const scenarios::InvariantDescription& description
           std::make_unique<Waivable>(Waivers(description, of_run), std::forward<Inputs>(inputs)...)};
 }
 
-/// An invariant that reads no events.
-NamedInvariant final_invariant(std::string_view name, std::string_view sentence, std::function<Finding()> judge);
-
 /// The finding of one invariant outside the judged run, such as in a test restore.
 Finding judge_alone(const NamedInvariant& invariant, const faults::History& history = {},
                     const Availability& availability = {});

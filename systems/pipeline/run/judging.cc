@@ -5,6 +5,7 @@
 
 #include "faults/injector.h"
 #include "scenarios/accounting.h"
+#include "scenarios/run/named_invariants.h"
 #include "systems/kafka/replication/caveats.h"
 #include "systems/kafka/replication/log.h"
 #include "systems/pipeline/checks/discovery_cause.h"
@@ -145,7 +146,8 @@ std::vector<NamedInvariant> PipelineRun::invariants() {
 
   std::vector<NamedInvariant> all;
   all.push_back(check_ingest(gather_ingest(deployment()), run.waivers));
-  all.push_back(final_invariant(promise.name, promise.sentence, [this] { return judge_guarantee(); }));
+  all.push_back(scenarios::final_invariant({promise.name, promise.sentence},
+                                           [this](const Availability&) { return judge_guarantee(); }));
   all.push_back(check_stable_output(
       run.log_read ? gather_readings(deployment(), run.reading_since) : std::vector<ReadingEvidence>(), run.waivers));
   if (expect.results || expect.late || expect.dead_letters || !expect.sinks.empty())
