@@ -29,8 +29,6 @@
 namespace wavetank::kafka_consumer {
 namespace {
 
-constexpr Duration kLongestDuration = 3600_s * 24 * 365;
-
 constexpr std::string_view kStarter =
     R"(summary: A consumer is killed; the others take over its partitions and no record is lost.
 cluster:
@@ -199,11 +197,9 @@ class KafkaConsumerSystem final : public pipeline::StreamSystem {
   }
 
   SearchHints hints() const override {
-    SearchHints hints{.timeout = config_.session_timeout};
-    hints.excluded_faults = {"replace", "corrupt_disk", "misread_disk", "second_instance"};
-    if (machines.workers.count > 1)
-      for (uint32_t i = 1; i <= machines.workers.count; ++i) hints.expendable.push_back(fmt::format("worker-{}", i));
-    return hints;
+    return {.timeout = config_.session_timeout,
+            .excluded_faults = {"replace", "corrupt_disk", "misread_disk", "second_instance"},
+            .expendable = expendable_workers()};
   }
 
   /// What the commit mode is chosen for. Other settings, such as a handoff queue, can break it.
@@ -258,22 +254,19 @@ class KafkaConsumerSystem final : public pipeline::StreamSystem {
 
   std::vector<SettingProblem> duration_problems() const {
     std::vector<SettingProblem> problems;
-    const auto check = [&](const char* key, Duration value, Duration least) {
-      if (value < least) problems.push_back({fmt::format("consumer.{}", key), "must be at least " + to_string(least)});
-      if (value > kLongestDuration) problems.push_back({fmt::format("consumer.{}", key), "must be at most 365d"});
-    };
     const Duration heartbeat = config_.effective_heartbeat_interval();
-    if (!config_.lacks_commit_timer()) check("auto_commit_interval", config_.auto_commit_interval, 10_ms);
-    check("session_timeout", config_.session_timeout, 100_ms);
-    check("heartbeat_interval", heartbeat, 10_ms);
-    check("max_poll_interval", config_.max_poll_interval, 100_ms);
-    check("transaction_timeout", config_.transaction_timeout, 10_ms);
-    check("linger", config_.linger, 0_s);
-    check("restart_delay", config_.restart_delay, 100_ms);
-    check("startup", config_.startup, 0_s);
-    check("revoke_time", config_.revoke_time, 0_s);
-    check("assign_time", config_.assign_time, 0_s);
-    check("blocking_call", config_.blocking_call, 0_s);
+    if (!config_.lacks_commit_timer())
+      pipeline::require_duration(problems, "consumer.auto_commit_interval", config_.auto_commit_interval, 10_ms);
+    pipeline::require_duration(problems, "consumer.session_timeout", config_.session_timeout, 100_ms);
+    pipeline::require_duration(problems, "consumer.heartbeat_interval", heartbeat, 10_ms);
+    pipeline::require_duration(problems, "consumer.max_poll_interval", config_.max_poll_interval, 100_ms);
+    pipeline::require_duration(problems, "consumer.transaction_timeout", config_.transaction_timeout, 10_ms);
+    pipeline::require_duration(problems, "consumer.linger", config_.linger, 0_s);
+    pipeline::require_duration(problems, "consumer.restart_delay", config_.restart_delay, 100_ms);
+    pipeline::require_duration(problems, "consumer.startup", config_.startup, 0_s);
+    pipeline::require_duration(problems, "consumer.revoke_time", config_.revoke_time, 0_s);
+    pipeline::require_duration(problems, "consumer.assign_time", config_.assign_time, 0_s);
+    pipeline::require_duration(problems, "consumer.blocking_call", config_.blocking_call, 0_s);
     if (config_.session_timeout <= heartbeat)
       problems.push_back({"consumer.session_timeout",
                           "must be longer than consumer.heartbeat_interval, which is " + to_string(heartbeat)});

@@ -30,7 +30,6 @@ constexpr uint32_t kMaxThreads = 256;
 constexpr uint64_t kMaxPreloadBytes = uint64_t{1} << 27;
 constexpr ByteSize kMaxEntrySize{256 * 1024};
 constexpr ByteSize kMaxCacheSize{uint64_t{1} << 40};
-constexpr Duration kLongestSetting = 3600_s * 24 * 365;
 
 constexpr std::string_view kExample =
     R"(summary: An instance is killed; the others restore its tasks and no result is lost or duplicated.
@@ -126,11 +125,9 @@ class KafkaStreamsSystem final : public pipeline::StreamSystem, public pipeline:
   }
 
   SearchHints hints() const override {
-    SearchHints hints{.timeout = config_.session_timeout};
-    hints.excluded_faults = {"replace", "corrupt_disk", "misread_disk", "second_instance"};
-    if (machines.workers.count > 1)
-      for (uint32_t i = 1; i <= machines.workers.count; ++i) hints.expendable.push_back(fmt::format("worker-{}", i));
-    return hints;
+    return {.timeout = config_.session_timeout,
+            .excluded_faults = {"replace", "corrupt_disk", "misread_disk", "second_instance"},
+            .expendable = expendable_workers()};
   }
 
   oracle::Guarantee guarantee() const override {
@@ -199,21 +196,17 @@ class KafkaStreamsSystem final : public pipeline::StreamSystem, public pipeline:
  private:
   std::vector<SettingProblem> duration_problems() const {
     std::vector<SettingProblem> problems;
-    const auto check = [&](const char* key, Duration value, Duration least) {
-      if (value < least) problems.push_back({fmt::format("streams.{}", key), "must be at least " + to_string(least)});
-      if (value > kLongestSetting) problems.push_back({fmt::format("streams.{}", key), "must be at most 365d"});
-    };
-    check("commit_interval", commit_interval(), 1_ms);
-    check("session_timeout", config_.session_timeout, 100_ms);
-    check("heartbeat_interval", config_.heartbeat_interval, 10_ms);
-    check("max_poll_interval", config_.max_poll_interval, 100_ms);
-    check("transaction_timeout", config_.transaction_timeout, 10_ms);
-    check("probing_interval", config_.probing_interval, 60_s);
-    check("task_timeout", config_.task_timeout, 0_s);
-    check("linger", config_.linger, 0_s);
-    check("grace", config_.grace, 0_s);
-    check("startup.process", config_.startup.process, 0_s);
-    check("startup.first_tasks", config_.startup.first_tasks, 0_s);
+    pipeline::require_duration(problems, "streams.commit_interval", commit_interval(), 1_ms);
+    pipeline::require_duration(problems, "streams.session_timeout", config_.session_timeout, 100_ms);
+    pipeline::require_duration(problems, "streams.heartbeat_interval", config_.heartbeat_interval, 10_ms);
+    pipeline::require_duration(problems, "streams.max_poll_interval", config_.max_poll_interval, 100_ms);
+    pipeline::require_duration(problems, "streams.transaction_timeout", config_.transaction_timeout, 10_ms);
+    pipeline::require_duration(problems, "streams.probing_interval", config_.probing_interval, 60_s);
+    pipeline::require_duration(problems, "streams.task_timeout", config_.task_timeout, 0_s);
+    pipeline::require_duration(problems, "streams.linger", config_.linger, 0_s);
+    pipeline::require_duration(problems, "streams.grace", config_.grace, 0_s);
+    pipeline::require_duration(problems, "streams.startup.process", config_.startup.process, 0_s);
+    pipeline::require_duration(problems, "streams.startup.first_tasks", config_.startup.first_tasks, 0_s);
     if (config_.session_timeout <= config_.heartbeat_interval)
       problems.push_back({"streams.session_timeout", "must be longer than streams.heartbeat_interval, which is " +
                                                          to_string(config_.heartbeat_interval)});

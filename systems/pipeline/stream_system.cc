@@ -23,6 +23,7 @@ namespace {
 
 /// Long enough for the timeouts that a plan of many faults can add up.
 constexpr Duration kRelaxedConvergence = 600_s;
+constexpr Duration kLongestDuration = 3600_s * 24 * 365;
 
 engine::EngineConfig shared_part(const engine::EngineConfig& given) {
   engine::EngineConfig config;
@@ -92,6 +93,13 @@ Role StreamSystem::worker_role() const {
           .speeds_permille = speeds_permille(machines.workers)};
 }
 
+std::vector<std::string> StreamSystem::expendable_workers() const {
+  std::vector<std::string> names;
+  if (machines.workers.count > 1)
+    for (uint32_t i = 1; i <= machines.workers.count; ++i) names.push_back(fmt::format("worker-{}", i));
+  return names;
+}
+
 Roster StreamSystem::roster() const {
   Roster roster;
   add_roles(roster);
@@ -145,9 +153,8 @@ ScaleRules StreamSystem::scale_rules() const {
 }
 
 Duration StreamSystem::default_convergence() const {
-  constexpr Duration kLongest = 3600_s * 24 * 365;
-  return scenarios::Expectations().converge_within + std::min(hints().timeout, kLongest) * 3 +
-         std::min(commit_interval(), kLongest) * 3;
+  return scenarios::Expectations().converge_within + std::min(hints().timeout, kLongestDuration) * 3 +
+         std::min(commit_interval(), kLongestDuration) * 3;
 }
 
 void StreamSystem::adjust_defaults(scenarios::Scenario& defaults) const {
@@ -181,6 +188,11 @@ void StreamSystem::relax(scenarios::Scenario& scenario) {
   // Without fsync, a random power failure of the last in-sync replica would lose records, as it does in Kafka.
   kafka.flush_interval = 0_s;
   scenario.expect.converge_within = std::max(scenario.expect.converge_within, kRelaxedConvergence);
+}
+
+void require_duration(std::vector<SettingProblem>& problems, const char* key, Duration value, Duration least) {
+  if (value < least) problems.push_back({key, "must be at least " + to_string(least)});
+  if (value > kLongestDuration) problems.push_back({key, "must be at most 365d"});
 }
 
 }  // namespace wavetank::pipeline

@@ -30,6 +30,8 @@ class StreamSystem : public PipelineSystem, public scenarios::search::RelaxExten
 
   /// `cluster.workers` as a role.
   Role worker_role() const;
+  /// For SearchHints::expendable: the names of all workers, unless there is only one.
+  std::vector<std::string> expendable_workers() const;
 
   /// add_roles(), then the brokers and the clients.
   Roster roster() const final;
@@ -56,5 +58,8 @@ class StreamSystem : public PipelineSystem, public scenarios::search::RelaxExten
 
 /// Adds the events and messages of the log and its clients, and the invariants that PipelineRun checks.
 void add_shared_vocabulary(SystemKind& kind);
+
+/// Adds a problem unless `value` is between `least` and a year.
+void require_duration(std::vector<SettingProblem>& problems, const char* key, Duration value, Duration least);
 
 }  // namespace wavetank::pipeline

@@ -28,7 +28,6 @@ namespace wavetank::spark {
 namespace {
 
 constexpr uint32_t kMaxShufflePartitions = 2000;
-constexpr Duration kLongestSetting = 3600_s * 24 * 365;
 
 constexpr std::string_view kExample =
     R"(summary: An executor is killed; its tasks run again and no result is lost or duplicated.
@@ -101,25 +100,21 @@ class SparkSystem final : public pipeline::StreamSystem, public pipeline::Tunabl
 
   std::vector<SettingProblem> validate() const override {
     std::vector<SettingProblem> problems;
-    const auto check = [&](const char* key, Duration value, Duration least) {
-      if (value < least) problems.push_back({fmt::format("spark.{}", key), "must be at least " + to_string(least)});
-      if (value > kLongestSetting) problems.push_back({fmt::format("spark.{}", key), "must be at most 365d"});
-    };
-    check("trigger", config_.trigger, config_.trigger == 0_s ? 0_s : 1_ms);
-    check("polling_delay", config_.polling_delay, 1_ms);
-    check("locality_wait", config_.locality_wait, 0_s);
-    check("heartbeat_interval", config_.heartbeat_interval, 10_ms);
-    check("network_timeout", config_.network_timeout, 10_ms);
-    check("timeout_check_interval", config_.timeout_check_interval, 10_ms);
-    check("storage_timeout", config_.storage_timeout, 100_ms);
-    check("driver_timeout", config_.driver_timeout, 2_s);
-    check("executor_failures_validity", config_.executor_failures_validity, 0_s);
-    check("batch_overhead", config_.batch_overhead, 0_s);
-    check("shuffle.retry_wait", config_.shuffle.retry_wait, 0_s);
-    check("state.maintenance_interval", config_.state.maintenance_interval, 10_ms);
-    check("startup.driver", config_.startup.driver, 10_ms);
-    check("startup.first_batch", config_.startup.first_batch, 0_s);
-    check("startup.executor", config_.startup.executor, 0_s);
+    pipeline::require_duration(problems, "spark.trigger", config_.trigger, config_.trigger == 0_s ? 0_s : 1_ms);
+    pipeline::require_duration(problems, "spark.polling_delay", config_.polling_delay, 1_ms);
+    pipeline::require_duration(problems, "spark.locality_wait", config_.locality_wait, 0_s);
+    pipeline::require_duration(problems, "spark.heartbeat_interval", config_.heartbeat_interval, 10_ms);
+    pipeline::require_duration(problems, "spark.network_timeout", config_.network_timeout, 10_ms);
+    pipeline::require_duration(problems, "spark.timeout_check_interval", config_.timeout_check_interval, 10_ms);
+    pipeline::require_duration(problems, "spark.storage_timeout", config_.storage_timeout, 100_ms);
+    pipeline::require_duration(problems, "spark.driver_timeout", config_.driver_timeout, 2_s);
+    pipeline::require_duration(problems, "spark.executor_failures_validity", config_.executor_failures_validity, 0_s);
+    pipeline::require_duration(problems, "spark.batch_overhead", config_.batch_overhead, 0_s);
+    pipeline::require_duration(problems, "spark.shuffle.retry_wait", config_.shuffle.retry_wait, 0_s);
+    pipeline::require_duration(problems, "spark.state.maintenance_interval", config_.state.maintenance_interval, 10_ms);
+    pipeline::require_duration(problems, "spark.startup.driver", config_.startup.driver, 10_ms);
+    pipeline::require_duration(problems, "spark.startup.first_batch", config_.startup.first_batch, 0_s);
+    pipeline::require_duration(problems, "spark.startup.executor", config_.startup.executor, 0_s);
     if (config_.task_max_failures == 0) problems.push_back({"spark.task_max_failures", "must be at least 1"});
     if (config_.stage_max_attempts == 0) problems.push_back({"spark.stage_max_attempts", "must be at least 1"});
     if (config_.min_batches_to_retain < 2) problems.push_back({"spark.min_batches_to_retain", "must be at least 2"});
@@ -157,11 +152,9 @@ class SparkSystem final : public pipeline::StreamSystem, public pipeline::Tunabl
   }
 
   SearchHints hints() const override {
-    SearchHints hints{.timeout = config_.network_timeout + config_.timeout_check_interval};
-    hints.excluded_faults = {"replace", "corrupt_disk", "second_instance"};
-    if (machines.workers.count > 1)
-      for (uint32_t i = 1; i <= machines.workers.count; ++i) hints.expendable.push_back(fmt::format("worker-{}", i));
-    return hints;
+    return {.timeout = config_.network_timeout + config_.timeout_check_interval,
+            .excluded_faults = {"replace", "corrupt_disk", "second_instance"},
+            .expendable = expendable_workers()};
   }
 
   /// Without a supervisor a failed query stays down, which any fault may cause.
