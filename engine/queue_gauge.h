@@ -17,7 +17,6 @@ class QueueGauge {
       : queue_(queue), limit_(std::max<uint32_t>(limit, 1)), partition_(partition) {}
 
   bool full(uint64_t waiting) const { return waiting >= limit_; }
-  uint32_t limit() const { return limit_; }
 
   /// So many wait now. Reported when that is twice what was reported last, or more than ever and beyond the limit.
   void holds(uint64_t waiting, Env& env) {

@@ -207,11 +207,6 @@ Result<void> DiskContents::remove(std::string_view name) {
   return {};
 }
 
-uint64_t DiskContents::size_of(std::string_view file) const {
-  const FileNumber number = number_of(file);
-  return number == 0 ? 0 : files_.at(number).cached.size();
-}
-
 uint64_t DiskContents::weighted_size(std::string_view file, uint64_t offset, uint64_t size) const {
   const FileNumber number = number_of(file);
   return number == 0 ? 0 : files_.at(number).cached.weighted_size(offset, size);

@@ -53,8 +53,6 @@ class DiskContents {
   Result<void> rename(std::string_view from, std::string_view to);
   Result<void> remove(std::string_view file);
   FileList list(std::string_view prefix) const;
-  /// 0 if there is no such file.
-  uint64_t size_of(std::string_view file) const;
   /// What reading there costs: see Bytes::weight().
   uint64_t weighted_size(std::string_view file, uint64_t offset, uint64_t size) const;
 

@@ -158,7 +158,6 @@ void Network::deliver_at(Time at, uint32_t slot) {
 void Network::send(Wakeup& wakeup, uint32_t slot) {
   Parcel& parcel = wakeup.parcel;
   wakeup.kind = Wakeup::Kind::kDeliver;
-  ++kernel_.counters.messages_sent;
   if (!nodes_.has(parcel.to.node)) return drop(slot, DropReason::kNoReceiver);
   if (parcel.from.node == parcel.to.node) return loop_back(slot);
   Link& link = link_between(parcel.from.node, parcel.to.node);

@@ -55,7 +55,6 @@ struct WorldOptions {
 
 struct WorldCounters {
   uint64_t wakeups = 0;
-  uint64_t messages_sent = 0;
   uint64_t messages_delivered = 0;
   uint64_t messages_dropped = 0;
   uint64_t bytes_delivered = 0;

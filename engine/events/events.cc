@@ -99,12 +99,6 @@ const EventDescription& describe(EventKind kind) {
   return kDescriptions[static_cast<size_t>(kind)];
 }
 
-const EventDescription* find_event(std::string_view name) {
-  for (const EventDescription& description : kDescriptions)
-    if (description.name == name && description.kind != EventKind::kNone) return &description;
-  return nullptr;
-}
-
 std::string transaction_name(int64_t number) {
   const auto bits = static_cast<uint64_t>(number);
   return fmt::format("{}.{}", bits >> 32, bits & 0xffffffff);

@@ -31,8 +31,6 @@ struct EventDescription {
 
 std::span<const EventDescription> event_descriptions();
 const EventDescription& describe(EventKind kind);
-/// Nothing is called `name`: nullptr.
-const EventDescription* find_event(std::string_view name);
 
 /// A step, ready for Env::report.
 template <class Step>

@@ -72,7 +72,6 @@ class KeyedState {
   /// cancelled and it is marked as changed.
   Cell* pop_due(int64_t watermark_ns);
 
-  size_t keys() const { return keys_; }
   uint32_t width() const { return width_; }
   /// Of all keys. Takes time in proportion to their number.
   uint64_t entry_count() const;

@@ -15,7 +15,6 @@
 namespace wavetank::scenarios {
 namespace {
 
-constexpr double kYear = 365.25 * 86400;
 /// Cycles of which the folded distribution is summed one by one; what is beyond is as good as evenly spread.
 constexpr int kFoldedCycles = 200;
 
@@ -50,7 +49,6 @@ FailureModel::FailureModel(const Scenario& scenario)
       nodes_(nodes_meant(scenario)) {}
 
 double FailureModel::mtbf() const { return each_node_ ? mtbf_ / static_cast<double>(nodes_.size()) : mtbf_; }
-double FailureModel::failures_per_year() const { return kYear / mtbf(); }
 
 double FailureModel::survival(double seconds) const { return std::exp(-std::pow(seconds / scale_, shape_)); }
 
@@ -69,8 +67,6 @@ double FailureModel::next_survival(double seconds) const {
   if (!each_node_) return survival(seconds);
   return survival(seconds) * std::pow(residual_survival(seconds), static_cast<double>(nodes_.size() - 1));
 }
-
-double FailureModel::further_within(double seconds) const { return never() ? 0 : 1 - next_survival(seconds); }
 
 double FailureModel::phase(double share, double cycle) const {
   CHECK(!never() && cycle > 0, "no failure, or no cycle");

@@ -41,9 +41,6 @@ class FailureModel {
   const std::vector<std::string>& nodes() const { return nodes_; }
   /// Mean seconds between two failures anywhere.
   double mtbf() const;
-  double failures_per_year() const;
-  /// Chance that the next failure comes within `seconds` after one.
-  double further_within(double seconds) const;
   /// Whether one failure can take another node along.
   bool correlated() const { return spec_.correlated > Probability::never() && nodes_.size() > 1; }
   /// The share of the checkpoint cycle, which lasts `cycle` seconds, that is over when a failure strikes: the quantile

@@ -83,7 +83,7 @@ std::optional<Duration> parse_real_duration(std::string_view text, Duration unit
 /// "32kb", "64 m", "4096": bytes, in powers of 1024.
 std::optional<uint64_t> parse_real_size(std::string_view text);
 
-// The same by the name or the alias of a built-in system. These are defined with that list, in systems/key_tables.cc.
+// The functions below find the key table by a built-in system's name or alias. systems/key_tables.cc defines them.
 
 /// Null for a system without real keys.
 const KeyTable* table_of(std::string_view system);

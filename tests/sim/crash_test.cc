@@ -51,7 +51,7 @@ TEST(Crash, inside_a_handler_voids_everything_asked_afterwards) {
   EXPECT_FALSE(destroyed_inside);
   EXPECT_EQ(destroyed, 1);
   EXPECT_EQ(world->state(victim), NodeState::kDown);
-  EXPECT_EQ(world->disk_contents(victim).size_of("file"), 0u);
+  EXPECT_EQ(world->disk_contents(victim).weighted_size("file", 0, 1), 0u);
 }
 
 TEST(Crash, before_an_effect_lets_the_earlier_ones_stand_and_this_one_never_come_about) {
@@ -271,7 +271,7 @@ TEST(Crash, a_displaced_process_runs_on_without_its_address_and_its_disk) {
   world->run_until(Time{} + 10_s);
   std::ranges::sort(told);
   EXPECT_EQ(told, (std::vector<std::string>{"answered to 2", "sent by 1", "task of 1"}));
-  EXPECT_EQ(world->disk_contents(node).size_of("file"), 0u);
+  EXPECT_EQ(world->disk_contents(node).weighted_size("file", 0, 1), 0u);
   EXPECT_EQ(world->counters().events, 0u);
 }
 

@@ -9,6 +9,13 @@
 namespace wavetank::sim {
 namespace {
 
+/// 0 if there is no such file.
+uint64_t stored_size(const DiskContents& disk, std::string_view name) {
+  for (const auto& file : disk.list(name).files)
+    if (file.name == name) return file.size_bytes;
+  return 0;
+}
+
 std::string content(const DiskContents& disk, std::string_view file) {
   const Result<Bytes> bytes = disk.read(file, 0, 1'000'000);
   return bytes ? std::string(bytes->text()) : "(none)";
@@ -155,11 +162,11 @@ TEST(DiskContents, unsynced_changes_of_names_are_sometimes_lost_and_sometimes_ke
     ASSERT_TRUE(disk.rename("old", "new"));
     ASSERT_TRUE(disk.remove("doomed"));
     disk.lose_power(Random(seed));
-    created += disk.size_of("created") > 0;
-    torn += disk.size_of("created") > 0 && disk.size_of("created") < 8;
-    renamed += disk.size_of("new") == 8;
-    removed += disk.size_of("doomed") == 0;
-    EXPECT_EQ(disk.size_of("new") + disk.size_of("old"), 8u) << "exactly one of both names";
+    created += stored_size(disk, "created") > 0;
+    torn += stored_size(disk, "created") > 0 && stored_size(disk, "created") < 8;
+    renamed += stored_size(disk, "new") == 8;
+    removed += stored_size(disk, "doomed") == 0;
+    EXPECT_EQ(stored_size(disk, "new") + stored_size(disk, "old"), 8u) << "exactly one of both names";
   }
   for (const uint32_t count : {created, renamed, removed, torn}) {
     EXPECT_GT(count, 300u);
@@ -383,7 +390,7 @@ TEST(DiskContents, damage_is_in_one_block_of_each_file_that_is_meant_and_outlast
       for (const uint64_t offset : {0u, 4096u, 8192u})
         blocks += *disk.read("log/a", offset, 4096) == *before.read("log/a", offset, 4096) ? 0 : 1;
       EXPECT_EQ(blocks, hit);
-      EXPECT_EQ(disk.size_of("log/a"), 10'000u);
+      EXPECT_EQ(stored_size(disk, "log/a"), 10'000u);
       EXPECT_EQ(*disk.read("other", 0, 5'000), *before.read("other", 0, 5'000));
       changed += hit;
     }

@@ -29,17 +29,19 @@ TEST(FailureModel, nothing_fails_unless_the_scenario_says_how_often) {
 TEST(FailureModel, four_nodes_fail_four_times_as_often_as_one) {
   EXPECT_DOUBLE_EQ(scenarios::FailureModel(scenario_with(3600_s)).mtbf(), 3600);
   EXPECT_DOUBLE_EQ(scenarios::FailureModel(scenario_with(3600_s, "exponential", "node")).mtbf(), 900);
-  EXPECT_NEAR(scenarios::FailureModel(scenario_with(3600_s)).failures_per_year(), 8766, 1e-6);
 }
 
+/// In a cycle that outlasts any wait, the phase is the time to the next failure.
 TEST(FailureModel, the_chance_of_a_further_failure_is_that_of_the_distribution) {
-  EXPECT_NEAR(scenarios::FailureModel(scenario_with(1000_s)).further_within(100), 1 - std::exp(-0.1), 1e-12);
+  const auto wait = [](const scenarios::Scenario& scenario, double chance) {
+    constexpr double kCycle = 1e5;
+    return scenarios::FailureModel(scenario).phase(chance, kCycle) * kCycle;
+  };
+  EXPECT_NEAR(wait(scenario_with(1000_s), 1 - std::exp(-0.1)), 100, 0.01);
   const double scale = 1000 / std::tgamma(1 + 1 / 0.7);
-  EXPECT_NEAR(scenarios::FailureModel(scenario_with(1000_s, "weibull(shape: 0.7)")).further_within(100),
-              1 - std::exp(-std::pow(100 / scale, 0.7)), 1e-12);
+  EXPECT_NEAR(wait(scenario_with(1000_s, "weibull(shape: 0.7)"), 1 - std::exp(-std::pow(100 / scale, 0.7))), 100, 0.01);
   // All nodes together are as one Poisson process when each is one.
-  EXPECT_NEAR(scenarios::FailureModel(scenario_with(1000_s, "exponential", "node")).further_within(100),
-              1 - std::exp(-0.4), 1e-9);
+  EXPECT_NEAR(wait(scenario_with(1000_s, "exponential", "node"), 1 - std::exp(-0.4)), 100, 0.01);
 }
 
 /// A truncated exponential distribution: failures soon after a trigger are the likelier ones.
