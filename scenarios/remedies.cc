@@ -58,9 +58,7 @@ std::string advice_for_limit(const Remedy& remedy, std::string_view limit_key) {
 
 Duration figure_of(const RunResult& run, Remedy::Figure figure) {
   if (figure == Remedy::Figure::kOutputGap) return run.consumer ? run.consumer->longest_gap.length : 0_s;
-  Duration longest;
-  for (const faults::Episode& episode : run.episodes) longest = std::max(longest, episode.total());
-  return longest;
+  return longest_recovery(run);
 }
 
 bool is_small_gain(Duration gain, const RunResult& run, Remedy::Figure figure) {

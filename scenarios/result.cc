@@ -28,6 +28,12 @@ const faults::Episode* independent_recovery(const RunResult& run) {
   return run.episodes.empty() ? nullptr : &run.episodes[mix64(run.seed) % run.episodes.size()];
 }
 
+Duration longest_recovery(const RunResult& run) {
+  Duration longest;
+  for (const faults::Episode& episode : run.episodes) longest = std::max(longest, episode.total());
+  return longest;
+}
+
 std::string changed_line(const std::string& before, const std::string& now) {
   if (before.empty() || now.empty()) return {};
   const auto lines_of = [](const std::string& text) {

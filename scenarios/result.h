@@ -414,6 +414,8 @@ bool is_failure(const RunResult& run, const std::vector<std::string>& expected_v
 /// The recovery that stands for `run` in a sample of independent ones: its episodes share its chance, so that its seed
 /// picks one of them. nullptr when it recovered from nothing.
 const faults::Episode* independent_recovery(const RunResult& run);
+/// 0s if the run had no recovery.
+Duration longest_recovery(const RunResult& run);
 
 /// Whether the `percent` quantile of a sample is simply its largest value, as the p99 of fewer than 100 is; a median is
 /// taken for what it is.

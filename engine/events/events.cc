@@ -121,4 +121,9 @@ std::string to_string(const Event& event) {
   return text;
 }
 
+bool fails_for(FailureReason reason, const Event& event) {
+  return kind_of(event) == EventKind::kJobFailing &&
+         read<events::JobFailing>(event).reason == static_cast<int64_t>(reason);
+}
+
 }  // namespace wavetank::engine

@@ -80,4 +80,7 @@ std::string value_text(std::string_view name, int64_t value);
 /// "checkpoint.completed before-notify checkpoint=3", for stories and traces.
 std::string to_string(const Event& event);
 
+/// Whether `event` is a `job.failing` with this reason.
+bool fails_for(FailureReason reason, const Event& event);
+
 }  // namespace wavetank::engine

@@ -32,8 +32,7 @@ std::vector<MeasuredLimit> measured_limits(const Scenario& scenario, const Conve
   const auto add = [&](std::string_view key, std::optional<Duration> limit, Duration measured) {
     if (limit) limits.push_back({key, *limit, measured});
   };
-  Duration recovery;
-  for (const faults::Episode& episode : result.episodes) recovery = std::max(recovery, episode.total());
+  const Duration recovery = longest_recovery(result);
   const RecoveryLimits& recovery_time = scenario.expect.recovery_time;
   add("recovery_time.max", recovery_time.max, recovery);
   add("recovery_time.p99", recovery_time.p99, recovery);

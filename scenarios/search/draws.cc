@@ -25,4 +25,8 @@ int64_t count_up_to(int64_t most) {
 
 Duration time_up_to(Duration most) { return Duration{count_up_to(most.ns / 1'000'000) * 1'000'000}; }
 
+Duration time_between(Duration least, Duration most) {
+  return 1_ms * between(std::max<int64_t>(least / 1_ms, 1), std::max<int64_t>(most / 1_ms, 1));
+}
+
 }  // namespace wavetank::scenarios::search

@@ -22,6 +22,8 @@ template <class T>
 const T& any_of(const std::vector<T>& values) {
   return values[static_cast<size_t>(between(0, static_cast<int64_t>(values.size()) - 1))];
 }
+/// Uniform, in whole milliseconds, at least one.
+Duration time_between(Duration least, Duration most);
 /// Small ones as often as large ones, by powers of two; in whole milliseconds, at least one.
 Duration time_up_to(Duration most);
 /// Likewise, from 1.

@@ -200,8 +200,7 @@ class Exploring {
     run.details = {.counters = run.details.counters};
     if (options_.command_of) run.command = options_.command_of(scenario);
     add_passing(run, held_[base]);
-    Duration recovery;
-    for (const faults::Episode& episode : run.episodes) recovery = std::max(recovery, episode.total());
+    const Duration recovery = longest_recovery(run);
     if (!worst_ || recovery > worst_->recovery) worst_ = WorstPlan{std::move(scenario), std::move(run), recovery};
   }
 

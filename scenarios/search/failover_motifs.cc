@@ -25,7 +25,7 @@ class FailoverDraws {
   /// The leader is lost without knowing it, and steps of the next election are hit. The old leader often returns in the
   /// middle of it. Finds stale reads, forgotten votes and promises, and two leaders in one term.
   FaultPlan troubled_election() {
-    const Duration away = between_times(reach_.timeout, reach_.timeout * 5);
+    const Duration away = time_between(reach_.timeout, reach_.timeout * 5);
     add(cut_off(reach_.targets.leader, std::min(away, reach_.outage)), some_busy_time());
     for (int64_t i = between(0, 3); i > 0; --i) {
       const Trigger step = some_election_step();
@@ -45,10 +45,10 @@ class FailoverDraws {
   /// The old leader returns just as its successor is cut off, to nodes that may have restarted. Finds what they forget
   /// about the newer term.
   FaultPlan returning_leader() {
-    const Duration away = std::min(between_times(reach_.timeout * 3 / 2, reach_.timeout * 3), reach_.outage);
+    const Duration away = std::min(time_between(reach_.timeout * 3 / 2, reach_.timeout * 3), reach_.outage);
     add(cut_off(reach_.targets.leader, away), some_busy_time());
     const Trigger back = follow("F1", Trigger::Kind::kFaultEnd, {});
-    add(cut_off(reach_.targets.leader, between_times(reach_.longest / 4, reach_.longest)), back);
+    add(cut_off(reach_.targets.leader, time_between(reach_.longest / 4, reach_.longest)), back);
     if (!one_in(4)) add(quick_restart(any_of(setting_.group)), back);
     return std::move(plan_);
   }
@@ -92,7 +92,7 @@ class FailoverDraws {
   FaultPlan shifting_partitions() {
     Trigger start = some_busy_time();
     for (int64_t i = between(2, 5); i > 0; --i) {
-      const Duration lasting = std::min(between_times(reach_.timeout / 2, reach_.timeout * 3), reach_.outage);
+      const Duration lasting = std::min(time_between(reach_.timeout / 2, reach_.timeout * 3), reach_.outage);
       add(one_in(2) ? cut_off(reach_.targets.leader, lasting) : some_split(lasting), start);
       start =
           follow(plan_.faults.back().id, Trigger::Kind::kFaultEnd, one_in(2) ? Duration{} : time_up_to(reach_.timeout));
@@ -105,10 +105,6 @@ class FailoverDraws {
   }
 
  private:
-  static Duration between_times(Duration least, Duration most) {
-    return 1_ms * between(std::max<int64_t>(least / 1_ms, 1), std::max<int64_t>(most / 1_ms, 1));
-  }
-
   void add(Fault fault, const Trigger& trigger) {
     fault.id = fmt::format("F{}", plan_.faults.size() + 1);
     fault.trigger = trigger;
@@ -116,12 +112,12 @@ class FailoverDraws {
   }
 
   /// After the first election, and early enough for the clients to notice the consequences.
-  Trigger some_busy_time() const { return {.at = between_times(reach_.input / 8, reach_.input * 2 / 3)}; }
+  Trigger some_busy_time() const { return {.at = time_between(reach_.input / 8, reach_.input * 2 / 3)}; }
 
   /// At one of the first such steps after those of the start, or just after it.
   Trigger some_election_step() const {
     if (setting_.election_steps.empty())
-      return follow("F1", Trigger::Kind::kFaultStart, between_times(reach_.timeout / 2, reach_.timeout * 3));
+      return follow("F1", Trigger::Kind::kFaultStart, time_between(reach_.timeout / 2, reach_.timeout * 3));
     Trigger step = any_of(setting_.election_steps);
     step.nth += static_cast<uint32_t>(count_up_to(std::ssize(setting_.group) * 2));
     if (!one_in(3)) step.at = 100_us * count_up_to(64);

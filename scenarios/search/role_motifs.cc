@@ -14,10 +14,6 @@
 namespace wavetank::scenarios::search {
 namespace {
 
-Duration time_between(Duration least, Duration most) {
-  return 1_ms * between(std::max<int64_t>(least / 1_ms, 1), std::max<int64_t>(most / 1_ms, 1));
-}
-
 faults::Fault& add_fault(faults::FaultPlan& plan, const std::string& kind, const std::string& nodes, Duration lasting) {
   return plan.faults.emplace_back(fault_of(fmt::format("F{}", plan.faults.size() + 1), kind, nodes, lasting));
 }

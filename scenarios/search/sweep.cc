@@ -140,8 +140,7 @@ class Sweeping {
     ++cell.runs;
     cell.failing += failing;
     cell.by_setting += explained_violation(run) != nullptr;
-    for (const faults::Episode& episode : run.episodes)
-      cell.slowest_recovery = std::max(cell.slowest_recovery, episode.total());
+    cell.slowest_recovery = std::max(cell.slowest_recovery, longest_recovery(run));
   }
 
   static void add(SuiteResult& suite, const Scenario& scenario, std::vector<RunResult> runs) {

@@ -83,13 +83,6 @@ std::string difference_between(const RunResult& run, const RunResult& repetition
   return {};
 }
 
-/// 0s when it recovered from nothing.
-Duration longest_recovery(const RunResult& run) {
-  Duration longest;
-  for (const faults::Episode& episode : run.episodes) longest = std::max(longest, episode.total());
-  return longest;
-}
-
 /// Seeds chosen because they failed are no sample of recovery times.
 Scenario without_quantile_limits(Scenario scenario) {
   RecoveryLimits& limits = scenario.expect.recovery_time;

@@ -18,11 +18,6 @@ namespace {
 
 using EncodedSetbacks = std::pair<std::vector<std::pair<Time, std::string>>, std::vector<pipeline::WaiverReason>>;
 
-bool fails_for(engine::FailureReason reason, const Event& event) {
-  return engine::kind_of(event) == engine::EventKind::kJobFailing &&
-         engine::read<engine::events::JobFailing>(event).reason == static_cast<int64_t>(reason);
-}
-
 /// `longest` is the longest duration of a completed checkpoint.
 std::vector<pipeline::WaiverReason> reasons_to_expect_failures(const scenarios::Scenario& scenario, Duration longest) {
   std::vector<pipeline::WaiverReason> reasons;
@@ -61,9 +56,9 @@ Setbacks setbacks_in(const scenarios::Scenario& scenario, const faults::History&
     const engine::EventKind kind = engine::kind_of(event);
     if (kind == engine::EventKind::kCheckpointCompleted)
       longest = std::max(longest, Duration{engine::read<engine::events::CheckpointCompleted>(event).duration_ns});
-    if (lossy && !unlucky && fails_for(engine::FailureReason::kWorkerLost, event)) unlucky = event.attempt;
-    if (fails_for(engine::FailureReason::kUserCode, event)) thrown = event.attempt;
-    if (fails_for(engine::FailureReason::kRescale, event)) rescaled = event.attempt;
+    if (lossy && !unlucky && engine::fails_for(engine::FailureReason::kWorkerLost, event)) unlucky = event.attempt;
+    if (engine::fails_for(engine::FailureReason::kUserCode, event)) thrown = event.attempt;
+    if (engine::fails_for(engine::FailureReason::kRescale, event)) rescaled = event.attempt;
     if (unlucky == event.attempt || thrown == event.attempt || rescaled == event.attempt) continue;
     if (kind == engine::EventKind::kJobFailing)
       setbacks.push_back({event.at, fmt::format("attempt {} failed", event.attempt)});

@@ -11,13 +11,6 @@ namespace {
 constexpr Duration kBaselineResolution = 5_ms;
 constexpr int64_t kBaselineSteps = 20'000;
 
-int64_t records_arrived(const pipeline::Inputs& inputs, Time at) {
-  uint64_t records = 0;
-  for (const pipeline::SourceInput& source : inputs.sources)
-    for (uint32_t p = 0; p < source.workload.partitions(); ++p) records += source.workload.arrived_by(p, at);
-  return static_cast<int64_t>(records);
-}
-
 /// `next` begins within `joined`. `longest` is the length of the episode whose phases `joined` has.
 void join_recovery(faults::Episode& joined, const faults::Episode& next, Duration& longest) {
   for (const std::string& fault : next.faults)
@@ -50,8 +43,8 @@ faults::ProgressCurve baseline_of_share(const faults::ProgressCurve& baseline, c
   std::vector<faults::ProgressCurve::Point> points;
   Time reached = Time{} - step;
   for (const faults::ProgressCurve::Point& point : baseline.points()) {
-    while (reached < end && records_arrived(whole, reached + step) <= point.total - epochs) reached = reached + step;
-    points.push_back({point.at, records_arrived(share, reached)});
+    while (reached < end && whole.arrived_by(reached + step) <= point.total - epochs) reached = reached + step;
+    points.push_back({point.at, share.arrived_by(reached)});
   }
   return faults::ProgressCurve(std::move(points));
 }

@@ -14,11 +14,7 @@ std::optional<PlanSpan> planned_by(const Event& event) {
                   static_cast<uint32_t>(event.values[3])};
 }
 
-bool stops_for_rescale(const Event& event) {
-  return engine::kind_of(event) == engine::EventKind::kJobFailing &&
-         engine::read<engine::events::JobFailing>(event).reason ==
-             static_cast<int64_t>(engine::FailureReason::kRescale);
-}
+bool stops_for_rescale(const Event& event) { return engine::fails_for(engine::FailureReason::kRescale, event); }
 
 void PlanHistory::observe(const Event& event) {
   if (const std::optional<PlanSpan> plan = planned_by(event)) chosen_[event.node] = *plan;

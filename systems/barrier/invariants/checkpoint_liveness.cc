@@ -122,8 +122,7 @@ class CheckpointLiveness final : public Invariant {
         break;
       case EventKind::kJobFailing:
         if (!failed_in_a_row_.empty() && failed_in_a_row_.back().second == event.at &&
-            engine::read<engine::events::JobFailing>(event).reason ==
-                static_cast<int64_t>(engine::FailureReason::kCheckpoints))
+            engine::fails_for(engine::FailureReason::kCheckpoints, event))
           given_up_after_.push_back(std::exchange(failed_in_a_row_, {}));
         break;
       default:

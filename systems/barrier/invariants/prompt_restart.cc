@@ -44,8 +44,7 @@ class PromptRestart final : public Invariant {
         count(event.at);
         break;
       case EventKind::kJobFailing:
-        if (engine::read<engine::events::JobFailing>(event).reason ==
-            static_cast<int64_t>(engine::FailureReason::kNoSlots))
+        if (engine::fails_for(engine::FailureReason::kNoSlots, event))
           refusals_.emplace_back(event.at, counts_.empty() ? 0 : counts_.back().second);
         break;
       case EventKind::kJobRestarting:

@@ -32,9 +32,7 @@ void add_lookup_overloads(const scenarios::Scenario& scenario, const FinishedRun
   bool aborted = false;
   const faults::History& outline = run.history.outline();
   for (size_t i = 0; i < outline.size(); ++i)
-    aborted |= engine::kind_of(outline[i]) == engine::EventKind::kJobFailing &&
-               engine::read<engine::events::JobFailing>(outline[i]).reason ==
-                   static_cast<int64_t>(engine::FailureReason::kCheckpoints);
+    aborted |= engine::fails_for(engine::FailureReason::kCheckpoints, outline[i]);
   for (const engine::ChainPlan& chain : run.plan.chains) {
     const engine::VertexSpec& lookup = job.vertices[chain.vertices.front()];
     if (!aborted || !engine::is_lookup(lookup)) continue;

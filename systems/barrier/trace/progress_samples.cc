@@ -147,13 +147,6 @@ class BlockedTime {
   std::map<int64_t, Time> since_;  // by task
 };
 
-uint64_t offered_by(const pipeline::Inputs& inputs, Time at) {
-  uint64_t sum = 0;
-  for (const pipeline::SourceInput& source : inputs.sources)
-    for (uint32_t p = 0; p < source.workload.partitions(); ++p) sum += source.workload.arrived_by(p, at);
-  return sum;
-}
-
 }  // namespace
 
 std::vector<scenarios::ProgressSample> sample_progress(const RunContext& context, const faults::ProgressCurve& read,
@@ -188,7 +181,7 @@ std::vector<scenarios::ProgressSample> sample_progress(const RunContext& context
     sample.read = static_cast<uint64_t>(read.at(sample.at));
     sample.read_without_faults = static_cast<uint64_t>(baseline.at(sample.at));
     sample.committed = grown == 0 ? 0 : growth[grown - 1].records;
-    sample.offered = offered_by(deployment.inputs, sample.at);
+    sample.offered = static_cast<uint64_t>(deployment.inputs.arrived_by(sample.at));
     for (; committed < commits.size() && commits[committed].at <= sample.at; ++committed)
       sample.latency = std::max(sample.latency, commits[committed].latency);
     if (i > 0) sample.blocked_permille = static_cast<uint32_t>(blocked.in_step(i - 1).ns / (available / 1000 + 1));

@@ -74,12 +74,6 @@ Duration last_window(const engine::JobSpec& job, const std::string& name, std::s
   return last;
 }
 
-ptrdiff_t keyed_operators_before(const engine::JobSpec& job, const std::string& sink) {
-  return std::ranges::count_if(oracle::ways_to(job, sink), [&](const auto& upstream) {
-    return engine::type_of_vertex(job.vertex(upstream.first)).keyed;
-  });
-}
-
 void note_sink_mode(const Deployment& deployment, const std::string& sink, oracle::OutputEvidence& output) {
   const engine::JobSpec& job = deployment.job;
   const engine::LogSinkSettings settings = engine::sink_settings(job.vertex(sink));
@@ -270,6 +264,12 @@ Gathered gather(const Deployment& deployment, uint64_t checkpoint) {
     note_sink_mode(deployment, sink, output);
   }
   return gathered;
+}
+
+ptrdiff_t keyed_operators_before(const engine::JobSpec& job, const std::string& sink) {
+  return std::ranges::count_if(oracle::ways_to(job, sink), [&](const auto& upstream) {
+    return engine::type_of_vertex(job.vertex(upstream.first)).keyed;
+  });
 }
 
 }  // namespace wavetank::pipeline

@@ -60,4 +60,7 @@ std::function<std::string(int64_t value)> value_names(const Deployment& deployme
 /// The size of the last window on the way to a vertex, along its first input that has one; 0s if there is none.
 Duration last_window_before(const engine::JobSpec& job, const std::string& sink);
 
+/// The number of keyed operators upstream of `sink`.
+ptrdiff_t keyed_operators_before(const engine::JobSpec& job, const std::string& sink);
+
 }  // namespace wavetank::pipeline

@@ -12,6 +12,7 @@
 #include "engine/external/fallible_operator.h"
 #include "engine/operators/registry.h"
 #include "oracle/rows/row_guarantee.h"
+#include "systems/pipeline/checks/gathering.h"
 #include "systems/pipeline/checks/unread_input.h"
 #include "systems/pipeline/spec.h"
 
@@ -97,19 +98,8 @@ class InputFates {
   }
 
   Fate* fate_of(uint64_t fingerprint) {
-    constexpr uint64_t kIdsOfPartition = engine::record_id(0, 1, 0);
-    const uint64_t id = engine::id_of(fingerprint);
-    size_t first = 0;
-    for (const SourceInput& source : deployment_.inputs.sources) {
-      const uint64_t in_topic = id - engine::record_id(source.topic, 0, 0);
-      if (const uint64_t p = in_topic / kIdsOfPartition; p < source.workload.partitions()) {
-        std::vector<Fate>& fates = partitions_[first + p].fates;
-        const uint64_t index = source.workload.index_of(static_cast<uint32_t>(p), in_topic % kIdsOfPartition);
-        return index < fates.size() ? &fates[index] : nullptr;
-      }
-      first += source.workload.partitions();
-    }
-    return nullptr;
+    const std::optional<oracle::RecordPlace> place = place_of(deployment_, fingerprint);
+    return place ? &partitions_[place->source].fates[place->index] : nullptr;
   }
 
   /// An acknowledged record that the log lacks is lost.

@@ -92,12 +92,7 @@ ArrivalCurve::ArrivalCurve(const Inputs& inputs, const faults::ProgressCurve& fa
     : step_(std::max(kFinestArrivalStep, (inputs.end() - Time{}) / kMostArrivalSteps)),
       start_(Time{} - step_ * std::min((Time{} - start) / step_, kMostArrivalSteps)) {
   const Time end = std::max(inputs.end(), Time{});
-  for (Time at = start_; at < end + step_; at += step_) {
-    uint64_t records = 0;
-    for (const SourceInput& source : inputs.sources)
-      for (uint32_t p = 0; p < source.workload.partitions(); ++p) records += source.workload.arrived_by(p, at);
-    arrived_.push_back(static_cast<int64_t>(records));
-  }
+  for (Time at = start_; at < end + step_; at += step_) arrived_.push_back(inputs.arrived_by(at));
   for (const auto& [at, total] : fault_free.points()) most_markers_ = std::max(most_markers_, total - arrived_by(at));
 }
 

@@ -38,6 +38,13 @@ uint64_t Inputs::records() const {
   return sum;
 }
 
+int64_t Inputs::arrived_by(Time at) const {
+  uint64_t sum = 0;
+  for (const SourceInput& source : sources)
+    for (uint32_t p = 0; p < source.workload.partitions(); ++p) sum += source.workload.arrived_by(p, at);
+  return static_cast<int64_t>(sum);
+}
+
 Time Inputs::end() const {
   Time end;
   for (const SourceInput& source : sources) end = std::max(end, source.workload.end());

@@ -38,7 +38,8 @@ struct Inputs {
   int decimals = 0;  ///< of all values: as many as the finest column and the finest setting of the job have
 
   uint64_t records() const;
-  Time end() const;  ///< when the last record arrives
+  int64_t arrived_by(Time at) const;  ///< records of all sources
+  Time end() const;                   ///< when the last record arrives
 };
 Inputs make_inputs(const scenarios::Scenario& scenario, const engine::Plan& plan, uint64_t seed);
 

@@ -9,6 +9,7 @@
 #include "engine/operators/log_sink.h"
 #include "oracle/reference/ways.h"
 #include "oracle/rows/row_difference.h"
+#include "systems/pipeline/checks/gathering.h"
 #include "systems/pipeline/checks/late_records.h"
 #include "systems/pipeline/checks/output_findings.h"
 #include "systems/pipeline/checks/sink_rows.h"
@@ -17,12 +18,6 @@
 
 namespace wavetank::pipeline {
 namespace {
-
-bool is_stateless_before(const engine::JobSpec& job, const std::string& sink) {
-  return std::ranges::none_of(oracle::ways_to(job, sink), [&](const auto& upstream) {
-    return engine::type_of_vertex(job.vertex(upstream.first)).keyed;
-  });
-}
 
 /// The dropped records of the operators before `sink`, or of all if the job has no such sink.
 uint64_t late_before(const engine::JobSpec& job, const std::string& sink,
@@ -122,7 +117,7 @@ class ReferenceModel final : public OutputModel {
     for (const auto& [sink, output] : gathered_->outputs)
       if (replayed_ == ReplayedRows::kOfExactState)
         reject_surplus(output, !engine::is_transactional(job.vertex(sink)), finding);
-      else if (is_stateless_before(job, sink))
+      else if (keyed_operators_before(job, sink) == 0)
         reject_surplus(output, true, finding);
   }
 
