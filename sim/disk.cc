@@ -1,8 +1,6 @@
 // The timing of disks, and which change each operation makes to their contents.
 #include "sim/disk.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 
 namespace wavetank::sim {

@@ -1,8 +1,6 @@
 // How actors get cores and mailboxes are emptied.
 #include "sim/nodes.h"
 
-#include <fmt/format.h>
-
 #include <utility>
 
 #include "env/check.h"

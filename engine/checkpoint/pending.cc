@@ -4,8 +4,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "wavetank/check.h"
-
 namespace wavetank::engine {
 
 Checkpoints::Checkpoints(const CheckpointConfig& config, uint32_t tasks, uint64_t next, Time first, uint32_t expired,

@@ -1,8 +1,6 @@
 // Recursive descent with the precedence of SQL: or, and, not, comparisons, + -, * / %, unary minus.
 #include <fmt/format.h>
 
-#include <algorithm>
-
 #include "engine/expression/syntax.h"
 #include "engine/expression/tokens.h"
 #include "engine/expression/typing.h"

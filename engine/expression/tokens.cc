@@ -3,8 +3,6 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
-
 #include "wavetank/decimal.h"
 
 namespace wavetank::engine {

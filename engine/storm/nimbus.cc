@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <utility>
-#include <variant>
 
 #include "engine/consensus/consensus_member.h"
 #include "engine/storm/events.h"

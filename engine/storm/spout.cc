@@ -6,7 +6,6 @@
 #include <utility>
 
 #include "engine/log/input_reader.h"
-#include "engine/operators/keyed_types.h"
 #include "engine/operators/log_source.h"
 #include "engine/storm/executor.h"
 #include "engine/storm/offset_log.h"

@@ -5,7 +5,6 @@
 #include <map>
 #include <set>
 #include <span>
-#include <tuple>
 
 namespace wavetank::oracle {
 namespace {

@@ -21,7 +21,6 @@
 #include "scenarios/run/simulation.h"
 #include "scenarios/run/step_log.h"
 #include "scenarios/text/reader.h"
-#include "wavetank/system.h"
 
 namespace wavetank::scenarios {
 namespace {

@@ -6,7 +6,6 @@
 #include "scenarios/adviser.h"
 #include "scenarios/remedies.h"
 #include "scenarios/run/standard_checks.h"
-#include "wavetank/system.h"
 
 namespace wavetank::scenarios {
 namespace {

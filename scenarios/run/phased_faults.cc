@@ -9,7 +9,6 @@
 #include "scenarios/cycle_extension.h"
 #include "scenarios/run/simulation.h"
 #include "scenarios/text/scale_extension.h"
-#include "wavetank/system.h"
 
 namespace wavetank::scenarios {
 namespace {

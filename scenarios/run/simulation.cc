@@ -10,7 +10,6 @@
 #include "scenarios/run/extended_instance.h"
 #include "scenarios/run/phased_faults.h"
 #include "scenarios/text/roster.h"
-#include "wavetank/system.h"
 
 namespace wavetank::scenarios {
 

@@ -3,8 +3,6 @@
 
 #include <fmt/format.h>
 
-#include <memory>
-
 #include "faults/injector.h"
 #include "faults/load_faults.h"
 #include "scenarios/run/named_invariants.h"

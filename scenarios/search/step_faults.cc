@@ -6,7 +6,6 @@
 #include <cstdint>
 #include <iterator>
 #include <utility>
-#include <vector>
 
 #include "scenarios/search/draws.h"
 #include "scenarios/search/fault_pairs.h"

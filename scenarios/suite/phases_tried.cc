@@ -6,8 +6,6 @@
 
 #include <algorithm>
 
-#include "wavetank/option.h"
-
 namespace wavetank::scenarios {
 namespace {
 

@@ -17,7 +17,6 @@
 #include "scenarios/suite/run_limits.h"
 #include "scenarios/suite/run_queue.h"
 #include "scenarios/suite/verdict.h"
-#include "wavetank/check.h"
 #include "wavetank/hash.h"
 
 namespace wavetank::scenarios {

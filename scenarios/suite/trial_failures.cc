@@ -3,8 +3,6 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
-
 #include "scenarios/suite/usual_failures.h"
 #include "scenarios/text/fault_text.h"
 

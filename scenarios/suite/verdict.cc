@@ -18,7 +18,6 @@
 #include "scenarios/text/real_section.h"
 #include "scenarios/text/review.h"
 #include "scenarios/text/without_effect.h"
-#include "wavetank/check.h"
 #include "wavetank/system.h"
 
 namespace wavetank::scenarios {

@@ -6,7 +6,6 @@
 
 #include <algorithm>
 #include <map>
-#include <set>
 
 #include "env/limits.h"
 #include "env/trimmed.h"

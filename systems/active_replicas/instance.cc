@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <map>
-#include <set>
 
 #include "engine/active_replicas/arrival_merger.h"
 #include "engine/active_replicas/events.h"

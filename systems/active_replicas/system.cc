@@ -4,7 +4,6 @@
 #include <algorithm>
 
 #include "engine/active_replicas/events.h"
-#include "engine/operators/keyed_types.h"
 #include "engine/operators/log_sink.h"
 #include "engine/operators/log_source.h"
 #include "scenarios/run/spontaneous_failures.h"

@@ -5,7 +5,6 @@
 
 #include <algorithm>
 
-#include "engine/operators/keyed_types.h"
 #include "engine/operators/log_source.h"
 #include "scenarios/remedies.h"
 #include "systems/pipeline/machines.h"

@@ -1,8 +1,6 @@
 // The barrier engine's nodes, sections and kind.
 #include "systems/barrier/system.h"
 
-#include <fmt/format.h>
-
 #include <utility>
 
 #include "engine/barrier/control/region_events.h"
@@ -11,7 +9,6 @@
 #include "engine/external/lookup.h"
 #include "engine/external/table_read.h"
 #include "engine/job/plan.h"
-#include "env/check.h"
 #include "systems/barrier/copies/instance.h"
 #include "systems/barrier/copies/invariants.h"
 #include "systems/barrier/copies/roster.h"

@@ -6,7 +6,6 @@
 #include "engine/kafka/protocol/events.h"
 #include "engine/kafka/protocol/request.h"
 #include "engine/kafka_consumer/events.h"
-#include "engine/operators/keyed_types.h"
 #include "engine/operators/log_source.h"
 #include "faults/injector.h"
 #include "scenarios/run/spontaneous_failures.h"

@@ -11,7 +11,6 @@
 #include "engine/kafka/protocol/group_heartbeat.h"
 #include "engine/kafka_consumer/events.h"
 #include "engine/operators/log_sink.h"
-#include "engine/operators/log_source.h"
 #include "engine/operators/registry.h"
 #include "scenarios/run/spontaneous_failures.h"
 #include "scenarios/text/reading.h"

@@ -6,7 +6,6 @@
 #include <algorithm>
 #include <map>
 
-#include "engine/operators/keyed_types.h"
 #include "engine/operators/log_source.h"
 #include "engine/operators/projection.h"
 #include "systems/kafka_streams/caveats.h"

@@ -9,7 +9,6 @@
 #include "engine/kafka/protocol/request.h"
 #include "engine/kafka_streams/events.h"
 #include "engine/kafka_streams/group_client.h"
-#include "systems/kafka_streams/unclean_stores.h"
 
 namespace wavetank::kafka_streams {
 namespace {

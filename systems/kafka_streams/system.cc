@@ -8,7 +8,6 @@
 #include "engine/kafka/protocol/events.h"
 #include "engine/kafka_streams/events.h"
 #include "engine/kafka_streams/topology.h"
-#include "engine/operators/keyed_types.h"
 #include "engine/operators/log_source.h"
 #include "scenarios/run/spontaneous_failures.h"
 #include "systems/kafka/coordinators/invariants.h"

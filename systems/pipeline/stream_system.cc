@@ -8,7 +8,6 @@
 #include "engine/external/fallible_operator.h"
 #include "engine/external/lookup.h"
 #include "engine/external/table_read.h"
-#include "engine/operators/log_source.h"
 #include "scenarios/load_ending.h"
 #include "scenarios/text/reading.h"
 #include "scenarios/text/roster.h"

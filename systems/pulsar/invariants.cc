@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <map>
-#include <set>
 
 #include "engine/pulsar/events.h"
 #include "scenarios/run/named_invariants.h"

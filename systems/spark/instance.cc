@@ -3,11 +3,9 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <tuple>
 
 #include "engine/checksums.h"
 #include "engine/log/input_reader.h"
-#include "engine/operators/keyed_types.h"
 #include "engine/operators/log_sink.h"
 #include "engine/spark/events.h"
 #include "engine/spark/file_store.h"

@@ -3,7 +3,6 @@
 
 #include <algorithm>
 
-#include "engine/operators/keyed_types.h"
 #include "engine/operators/log_source.h"
 #include "systems/advice/stream_remedies.h"
 #include "systems/pipeline/spec.h"

@@ -2,7 +2,6 @@
 #include "engine/barrier/balancer/endpoints.h"
 
 #include <map>
-#include <optional>
 #include <utility>
 
 #include "engine/barrier/balancer/protocol.h"

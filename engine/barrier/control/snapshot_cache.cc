@@ -1,7 +1,6 @@
 // Keeping, loading and dropping the snapshots of a worker.
 #include "engine/barrier/control/snapshot_cache.h"
 
-#include <algorithm>
 #include <set>
 #include <utility>
 

@@ -1,5 +1,4 @@
 // The coordinator's changes of parallelism: what their cores decide, carried out.
-#include <algorithm>
 #include <utility>
 
 #include "engine/barrier/control/rescale_events.h"

@@ -2,8 +2,6 @@
 // here.
 #include "engine/barrier/roles/replicated_journal.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 
 #include "wavetank/hash.h"

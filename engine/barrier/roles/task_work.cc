@@ -3,7 +3,6 @@
 #include <utility>
 
 #include "engine/barrier/roles/task.h"
-#include "engine/events/events.h"
 #include "engine/record/batch.h"
 
 namespace wavetank::engine::barrier {

@@ -6,7 +6,6 @@
 #include "engine/barrier/balancer/endpoints.h"
 #include "systems/barrier/copies/roster.h"
 #include "systems/barrier/copies/routing_key.h"
-#include "wavetank/system.h"
 
 namespace wavetank::barrier {
 namespace {

@@ -1,7 +1,6 @@
 // newest-checkpoint: an attempt starts from the newest complete checkpoint, or from an older one if that is unreadable.
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <set>
 #include <utility>
 #include <vector>

@@ -1,5 +1,4 @@
 // What is checked and advised before a scenario of the barrier engine runs.
-#include <fmt/format.h>
 
 #include "scenarios/text/section_reader.h"
 #include "systems/barrier/copies/refusal.h"

@@ -12,7 +12,6 @@
 #include "engine/barrier/control/region_events.h"
 #include "engine/barrier/roles/unaligned_events.h"
 #include "engine/events/events.h"
-#include "engine/operators/keyed_types.h"
 #include "engine/operators/log_source.h"
 #include "systems/barrier/difference_names.h"
 #include "systems/barrier/text/lints.h"

@@ -1,5 +1,4 @@
 // The job as it was laid out: chains, what flows between them, and the nodes on which each task has run.
-#include <algorithm>
 #include <map>
 
 #include "engine/events/events.h"

@@ -5,7 +5,6 @@
 
 #include "engine/external/lookup.h"
 #include "engine/operators/keyed_types.h"
-#include "env/check.h"
 
 namespace wavetank::pipeline {
 namespace {

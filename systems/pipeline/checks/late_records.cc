@@ -4,11 +4,9 @@
 #include <algorithm>
 #include <iterator>
 #include <optional>
-#include <tuple>
 
 #include "engine/external/fallible_operator.h"
 #include "engine/operators/keyed_types.h"
-#include "env/check.h"
 #include "oracle/reference/ways.h"
 
 namespace wavetank::pipeline {

@@ -10,7 +10,6 @@
 
 #include "engine/external/lookup.h"
 #include "engine/job/variants.h"
-#include "engine/operators/keyed_types.h"
 #include "engine/operators/log_sink.h"
 #include "oracle/reference/ways.h"
 #include "oracle/rows/row_difference.h"

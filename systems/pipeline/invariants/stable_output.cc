@@ -1,8 +1,6 @@
 // stable-output: what a reader of committed data has once seen stays there, as it was and where it was.
 #include <fmt/format.h>
 
-#include <algorithm>
-
 #include "env/calendar.h"
 #include "systems/pipeline/invariants/invariants.h"
 

@@ -1,6 +1,5 @@
 // How busy a job is at a cost per record, and the cost at which it is as busy as the real job.
 #include "engine/job/plan.h"
-#include "engine/operators/keyed_types.h"
 #include "engine/operators/log_source.h"
 #include "engine/record/key_groups.h"
 #include "scenarios/text/reading.h"

@@ -4,7 +4,6 @@
 #include <fmt/format.h>
 
 #include "engine/external/lookup.h"
-#include "engine/operators/keyed_types.h"
 #include "engine/operators/log_source.h"
 #include "systems/pipeline/scale/key_weights.h"
 #include "systems/pipeline/scale/scale.h"

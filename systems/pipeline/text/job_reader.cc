@@ -6,7 +6,6 @@
 
 #include <algorithm>
 #include <map>
-#include <set>
 
 #include "engine/operators/registry.h"
 #include "scenarios/text/name.h"

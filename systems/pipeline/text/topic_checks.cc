@@ -5,7 +5,6 @@
 
 #include <algorithm>
 
-#include "engine/operators/keyed_types.h"
 #include "engine/operators/log_source.h"
 #include "env/limits.h"
 #include "faults/load_faults.h"

@@ -1,8 +1,6 @@
 // The Zipf table, built with additions, multiplications and divisions only.
 #include "systems/pipeline/text/zipf.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 
 #include "wavetank/hash.h"

@@ -3,7 +3,6 @@
 
 #include <algorithm>
 
-#include "engine/operators/keyed_types.h"
 #include "engine/operators/log_source.h"
 #include "faults/load_faults.h"
 #include "systems/pipeline/spec.h"

@@ -3,7 +3,6 @@
 #include <cstring>
 #include <queue>
 
-#include "engine/record/schema.h"
 #include "systems/pipeline/spec.h"
 #include "systems/pipeline/workload/partitioning.h"
 #include "systems/pipeline/workload/workload_source.h"

@@ -1,8 +1,6 @@
 // Moving arrivals in time, and adapting keys and event times to a scaled run.
 #include "systems/pipeline/workload/scaled_source.h"
 
-#include <algorithm>
-
 namespace wavetank::pipeline {
 namespace {
 

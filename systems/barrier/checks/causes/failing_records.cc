@@ -1,7 +1,6 @@
 // Restart loops that a record, a lookup or a blocking table read causes.
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <map>
 #include <optional>
 #include <set>

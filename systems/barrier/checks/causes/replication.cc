@@ -1,7 +1,6 @@
 // Records that replicas acknowledged without fsync and then lost.
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <map>
 #include <optional>
 #include <set>
