@@ -32,8 +32,6 @@ const scenarios::RunResult* first_failing(const scenarios::SuiteResult& suite, c
   return nullptr;
 }
 
-std::string joined(const std::vector<std::string>& lines) { return fmt::format("{}", fmt::join(lines, "\n")); }
-
 Annotation failure(const scenarios::SuiteResult& suite, const ScenarioResult& scenario) {
   Annotation annotation{"error", scenario.path, 1, 0, fmt::format("{} failed", scenario.name), {}};
   std::vector<std::string> lines;
@@ -48,7 +46,7 @@ Annotation failure(const scenarios::SuiteResult& suite, const ScenarioResult& sc
     }
   }
   lines.insert(lines.end(), scenario.reasons.begin(), scenario.reasons.end());
-  annotation.message = joined(lines);
+  annotation.message = joined(lines, "\n");
   return annotation;
 }
 
@@ -63,7 +61,7 @@ Annotation comparison_annotation(const ScenarioComparison& scenario) {
                         1,
                         0,
                         scenario.name + (worse ? " regressed against the baseline" : " has an untested change"),
-                        joined(lines)};
+                        joined(lines, "\n")};
   if (scenario.changed_lines.empty()) return annotation;
   annotation.file = scenario.changed_lines.front().file;
   annotation.line = std::max(static_cast<int>(scenario.changed_lines.front().line), 1);
@@ -77,7 +75,8 @@ std::string commands(std::vector<Annotation> annotations, std::string_view what)
     std::vector<std::string> titles;
     for (size_t i = kMostAnnotations - 1; i < annotations.size(); ++i) titles.push_back(annotations[i].title);
     annotations.resize(kMostAnnotations);
-    annotations.back() = {annotations.back().level, "", 0, 0, fmt::format("{} more {}", more, what), joined(titles)};
+    annotations.back() = {annotations.back().level, "", 0, 0, fmt::format("{} more {}", more, what),
+                          joined(titles, "\n")};
   }
   std::string text;
   for (const Annotation& annotation : annotations) text += workflow_command(annotation);
@@ -94,20 +93,21 @@ std::string to_annotations(const Contents& contents, const std::string& root) {
     if (scenario.conclusion == Conclusion::kFailed) errors.push_back(failure(contents.suite, scenario));
     if (scenario.conclusion == Conclusion::kInconclusive)
       warnings.push_back(
-          {"warning", scenario.path, 1, 0, scenario.name + " is inconclusive", joined(scenario.reasons)});
+          {"warning", scenario.path, 1, 0, scenario.name + " is inconclusive", joined(scenario.reasons, "\n")});
     if (const scenarios::RunResult* dropped = most_dropped(contents.suite, &scenario))
       warnings.push_back({"warning", scenario.path, 1, 0,
                           fmt::format("{}: {}", scenario.name, drops_text(contents.suite, *dropped)),
                           drops_advice(contents.suite, *dropped)});
     if (!scenario.caveats.empty())
       warnings.push_back({"warning", scenario.path, 1, 0, scenario.name + " depends on behaviour that is not simulated",
-                          joined(scenario.caveats)});
+                          joined(scenario.caveats, "\n")});
     std::vector<std::string> waived;
     for (const WaivedCheck& check : waived_checks(runs_of_scenario(contents.suite, scenario)))
       waived.push_back(check.sentence(scenario.runs));
     if (!waived.empty())
       notices.push_back({"notice", scenario.path, 1, 0,
-                         fmt::format("{}: {} waived", scenario.name, counted(waived.size(), "check")), joined(waived)});
+                         fmt::format("{}: {} waived", scenario.name, counted(waived.size(), "check")),
+                         joined(waived, "\n")});
   }
   if (contents.comparison)
     for (const ScenarioComparison& scenario : contents.comparison->scenarios)

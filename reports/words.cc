@@ -2,6 +2,7 @@
 #include "reports/words.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 
@@ -123,6 +124,17 @@ std::string printable(std::string_view text) {
 }
 
 std::string first_line(std::string_view text) { return std::string(text.substr(0, text.find('\n'))); }
+
+std::string capitalized(std::string_view text) {
+  std::string result(text);
+  if (!text.empty() && text.front() >= 'a' && text.front() <= 'z')
+    result.front() = static_cast<char>(text.front() - 'a' + 'A');
+  return result;
+}
+
+std::string joined(const std::vector<std::string>& texts, std::string_view separator) {
+  return fmt::to_string(fmt::join(texts, separator));
+}
 
 size_t width_of(std::string_view text) {
   return static_cast<size_t>(

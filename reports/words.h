@@ -17,6 +17,10 @@ namespace wavetank::reports {
 /// "NotConverged" in small letters: "not_converged".
 std::string in_small_letters(std::string_view words);
 
+/// `text` with its first letter in upper case.
+std::string capitalized(std::string_view text);
+std::string joined(const std::vector<std::string>& texts, std::string_view separator = ", ");
+
 /// The name of a described enumerator: kNotConverged is "not_converged".
 template <class E>
 requires boost::describe::has_describe_enumerators<E>::value std::string_view name_of(E value) {

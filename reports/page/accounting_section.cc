@@ -4,6 +4,7 @@
 #include "reports/drops.h"
 #include "reports/ink.h"
 #include "reports/page/sections.h"
+#include "reports/words.h"
 #include "scenarios/accounting.h"
 
 namespace wavetank::reports {
@@ -16,17 +17,16 @@ void write_accounting_row(Html& html, const ScenarioFigures& one, const std::vec
   if (run == nullptr) return;
   const scenarios::ScenarioResult& scenario = *one.scenario;
   const Accounting accounting = accounting_of(*run);
-  html.in("tr", {}, [&] {
-    html.element("th", {{"scope", "row"}}, one.runs.size() > 1 ? run_name(*run) : scenario.name);
-    html.element("td", {{"class", "number"}}, counted(accounting.input, accounting.unit));
-    for (const AccountedCount* column : columns) {
-      const uint64_t count = accounting.*column->count;
-      const bool missing = column->kind == AccountedCount::Kind::kDrop || column->count == &Accounting::lost;
-      const std::optional<CountRange> limit = scenarios::limit_on(*column, scenario);
-      html.element("td", {{"class", missing && count != 0 && !limit ? "number doubt" : "number"}},
-                   count == 0 && column->count != &Accounting::delivered ? "–" : grouped(count));
-    }
-  });
+  const Element tr(html, "tr");
+  html.element("th", {{"scope", "row"}}, one.runs.size() > 1 ? run_name(*run) : scenario.name);
+  write_number(html, counted(accounting.input, accounting.unit));
+  for (const AccountedCount* column : columns) {
+    const uint64_t count = accounting.*column->count;
+    const bool missing = column->kind == AccountedCount::Kind::kDrop || column->count == &Accounting::lost;
+    const std::optional<CountRange> limit = scenarios::limit_on(*column, scenario);
+    html.element("td", {{"class", missing && count != 0 && !limit ? "number doubt" : "number"}},
+                 count == 0 && column->count != &Accounting::delivered ? "–" : grouped(count));
+  }
 }
 
 }  // namespace
@@ -39,29 +39,15 @@ void write_accounting(Html& html, const Contents& page) {
   std::vector<const AccountedCount*> columns;
   for (const AccountedCount& each : scenarios::accounted_counts())
     if (all.*each.count != 0 || each.count == &Accounting::delivered) columns.push_back(&each);
-  const Html::Attributes section{
-      {"id", "accounting"}, {"class", "not-on-paper"}, {"aria-labelledby", "accounting-title"}};
-  html.in("section", section, [&] {
-    write_heading(html, "accounting", "Accounting",
-                  page.suite.runs.size() > page.suite.scenarios.size()
-                      ? "What became of the input in the run of each scenario that lost or dropped most."
-                      : "What became of the input.");
-    write_table(
-        html, "Table of the input's outcomes", "Input by outcome",
-        [&] {
-          html.element("th", {{"scope", "col"}}, "Scenario");
-          html.element("th", {{"scope", "col"}, {"class", "number"}}, "Input");
-          for (const AccountedCount* column : columns) {
-            std::string label(column->label);
-            label.front() = static_cast<char>(label.front() - 'a' + 'A');
-            html.element("th", {{"scope", "col"}, {"class", "number"}}, label);
-          }
-        },
-        [&] {
-          for (const ScenarioFigures& one : worst_first(page.suite, page.comparison))
-            write_accounting_row(html, one, columns);
-        });
-  });
+  std::vector<std::string> names{"Input"};
+  for (const AccountedCount* column : columns) names.push_back(capitalized(column->label));
+  const char* const lead = page.suite.runs.size() > page.suite.scenarios.size()
+                               ? "What became of the input in the run of each scenario that lost or dropped most."
+                               : "What became of the input.";
+  const PageSection section(html, "accounting", "Accounting", lead, /*on_paper=*/false);
+  const PageTable table(html, {"Table of the input's outcomes", "Input by outcome"},
+                        {text_columns({"Scenario"}), number_columns(names)});
+  for (const ScenarioFigures& one : worst_first(page.suite, page.comparison)) write_accounting_row(html, one, columns);
 }
 
 }  // namespace wavetank::reports

@@ -42,32 +42,25 @@ void write_facts(Html& html, const Contents& page) {
   const SuiteResult& suite = page.suite;
   Duration longest;
   for (const RunResult& run : suite.runs) longest = std::max(longest, run.virtual_time);
-  const auto fact = [&](std::string_view name, const std::string& value) {
-    if (value.empty()) return;
-    html.in("div", {}, [&] {
-      html.element("dt", name);
-      html.element("dd", value);
-    });
-  };
-  html.in("dl", {{"class", "facts"}}, [&] {
-    fact("Date", suite.date);
-    fact("Build", suite.build.version);
-    if (!processes_records(suite)) fact("System", systems_of(suite));
-    fact("Scenarios", suite.scenarios.size() == 1 ? suite.scenarios.front().name : grouped(suite.scenarios.size()));
-    fact("Runs", suite.planned == runs_done(suite)
-                     ? grouped(runs_done(suite))
-                     : fmt::format("{} of {}", grouped(runs_done(suite)), grouped(suite.planned)));
-    fact("Seeds", seeds_of(suite));
-    fact("Determinism checked on", suite.repeated == 0 ? "" : counted(suite.repeated, "run"));
-    fact(suite.runs.size() > 1  ? "Longest run"
-         : has_real_runs(suite) ? "Measured time"
-                                : "Simulated time",
-         longest > Duration{} ? for_people(longest) : "");
-    fact("Wall time", suite.wall_time > Duration{} ? for_people(suite.wall_time) : "");
-    std::string settings;
-    for (const std::string& setting : suite.settings) settings += (settings.empty() ? "" : ", ") + setting;
-    fact("Overrides", settings);
-  });
+  const Element dl(html, "dl", {{"class", "facts"}});
+  write_fact(html, "Date", suite.date);
+  write_fact(html, "Build", suite.build.version);
+  if (!processes_records(suite)) write_fact(html, "System", systems_of(suite));
+  write_fact(html, "Scenarios",
+             suite.scenarios.size() == 1 ? suite.scenarios.front().name : grouped(suite.scenarios.size()));
+  write_fact(html, "Runs",
+             suite.planned == runs_done(suite)
+                 ? grouped(runs_done(suite))
+                 : fmt::format("{} of {}", grouped(runs_done(suite)), grouped(suite.planned)));
+  write_fact(html, "Seeds", seeds_of(suite));
+  write_fact(html, "Determinism checked on", suite.repeated == 0 ? "" : counted(suite.repeated, "run"));
+  write_fact(html,
+             suite.runs.size() > 1  ? "Longest run"
+             : has_real_runs(suite) ? "Measured time"
+                                    : "Simulated time",
+             longest > Duration{} ? for_people(longest) : "");
+  write_fact(html, "Wall time", suite.wall_time > Duration{} ? for_people(suite.wall_time) : "");
+  write_fact(html, "Overrides", joined(suite.settings));
 }
 
 void write_summary_text(Html& html, const Contents& page) {
@@ -75,26 +68,23 @@ void write_summary_text(Html& html, const Contents& page) {
   for (std::string& sentence : summary_of(page)) sentences.push_back(std::move(sentence));
   const std::string sent =
       fmt::format("{}: {}.\n{}", title_of(page.suite), verdict_of(page).in_a_sentence(), fmt::join(sentences, "\n"));
-  html.in("details", {{"class", "alternative in-short"}}, [&] {
-    html.element("summary", "The summary as text");
-    for (const std::string& sentence : sentences) html.in("p", {}, [&] { html.prose(sentence); });
-    html.element("button", {{"type", "button"}, {"class", "copy"}, {"data-copy", sent}, {"hidden", ""}},
-                 "Copy this summary");
-  });
+  const Element details(html, "details", {{"class", "alternative in-short"}});
+  html.element("summary", "The summary as text");
+  for (const std::string& sentence : sentences) html.prose("p", {}, sentence);
+  html.element("button", {{"type", "button"}, {"class", "copy"}, {"data-copy", sent}, {"hidden", ""}},
+               "Copy this summary");
 }
 
 }  // namespace
 
 void write_basis(Html& html, const Contents& page) {
-  html.in("section", {{"id", "basis"}, {"aria-labelledby", "basis-title"}}, [&] {
-    write_heading(html, "basis", "About these results", "");
-    write_facts(html, page);
-    if (const std::vector<std::string> reservations = reservations_of(page.suite); !reservations.empty())
-      html.in("ul", {{"class", "reasons"}}, [&] {
-        for (const std::string& sentence : reservations) html.in("li", {}, [&] { html.prose(sentence); });
-      });
-    write_summary_text(html, page);
-  });
+  const PageSection section(html, "basis", "About these results");
+  write_facts(html, page);
+  if (const std::vector<std::string> reservations = reservations_of(page.suite); !reservations.empty()) {
+    const Element ul(html, "ul", {{"class", "reasons"}});
+    for (const std::string& sentence : reservations) html.prose("li", {}, sentence);
+  }
+  write_summary_text(html, page);
 }
 
 }  // namespace wavetank::reports

@@ -31,21 +31,19 @@ class SequenceDiagram {
 
   void write(Html& html, const std::string& label) const {
     const int height = kDiagramHead + kStepHeight * static_cast<int>(steps_.size());
-    html.in("svg",
-            {{"class", "sequence"},
-             {"viewBox", fmt::format("0 0 {} {}", kDiagramWidth, height)},
-             {"role", "img"},
-             {"aria-label", label}},
-            [&] {
-              for (const std::string& node : nodes_) {
-                html.empty("path", {{"class", "lifeline"}, {"d", fmt::format("M{} 24V{}", x_of(node), height)}});
-                write_label(html, "node", x_of(node), 16, node);
-              }
-              for (size_t i = 0; i < steps_.size(); ++i)
-                html.in("g", {{"class", steps_[i].decisive ? "decisive" : "step"}}, [&] {
-                  write_step(html, steps_[i], kDiagramHead + kStepHeight * static_cast<int>(i) + kStepHeight / 2);
-                });
-            });
+    const Element svg(html, "svg",
+                      {{"class", "sequence"},
+                       {"viewBox", fmt::format("0 0 {} {}", kDiagramWidth, height)},
+                       {"role", "img"},
+                       {"aria-label", label}});
+    for (const std::string& node : nodes_) {
+      html.empty("path", {{"class", "lifeline"}, {"d", fmt::format("M{} 24V{}", x_of(node), height)}});
+      write_label(html, "node", x_of(node), 16, node);
+    }
+    for (size_t i = 0; i < steps_.size(); ++i) {
+      const Element g(html, "g", {{"class", steps_[i].decisive ? "decisive" : "step"}});
+      write_step(html, steps_[i], kDiagramHead + kStepHeight * static_cast<int>(i) + kStepHeight / 2);
+    }
   }
 
  private:
@@ -82,29 +80,22 @@ class SequenceDiagram {
 };
 
 void write_sentences(Html& html, const std::vector<std::string>& sentences) {
-  html.in("ul", {}, [&] {
-    for (const std::string& sentence : sentences) html.in("li", {}, [&] { html.prose(sentence); });
-  });
+  const Element ul(html, "ul");
+  for (const std::string& sentence : sentences) html.prose("li", {}, sentence);
 }
 
 void write_search_rows(Html& html, const Details::Table& table, const scenarios::RealSearch& search) {
-  const auto head = [&] {
-    for (const std::string& column : table.columns) html.element("th", {{"scope", "col"}}, column);
-  };
-  write_table(html, fmt::format("{} of {}", table.title, search.scenario), table.title, head, [&] {
-    for (const std::vector<std::string>& row : table.rows)
-      html.in("tr", {}, [&] {
-        for (const std::string& cell : row) html.element("td", cell);
-      });
-  });
+  const PageTable rows(html, {fmt::format("{} of {}", table.title, search.scenario), table.title},
+                       {text_columns(table.columns)});
+  for (const std::vector<std::string>& row : table.rows) write_plain_row(html, row);
 }
 
 void write_real_search(Html& html, const scenarios::RealSearch& search) {
-  html.in("p", {}, [&] { html.prose(search_sentence(search)); });
+  html.prose("p", {}, search_sentence(search));
   write_search_rows(html, search_table(search), search);
   if (const std::vector<std::string> exits = exit_sentences(search); !exits.empty()) {
     html.element("h3", "Exits");
-    html.element("p", {{"class", "quiet"}}, "An exit is a legitimate answer to a fault. The process was restarted.");
+    write_note(html, "An exit is a legitimate answer to a fault. The process was restarted.");
     write_sentences(html, exits);
   }
   html.element("h3", "Limits");
@@ -112,10 +103,8 @@ void write_real_search(Html& html, const scenarios::RealSearch& search) {
   Details::Table all{"Each fault", {"Fault", "Result"}};
   for (const scenarios::SearchedFault& fault : search.faults)
     all.rows.push_back({fault.description, state_text(fault)});
-  html.in("details", {{"class", "alternative"}}, [&] {
-    html.element("summary", fmt::format("Each fault ({})", search.faults.size()));
-    write_search_rows(html, all, search);
-  });
+  const Disclosure details(html, fmt::format("Each fault ({})", search.faults.size()));
+  write_search_rows(html, all, search);
 }
 
 }  // namespace
@@ -126,13 +115,12 @@ void write_cause(Html& html, const scenarios::SuiteResult& suite, const scenario
   html.element("p", {{"class", "sentence"}}, cause.title + ".");
   html.element("p", {{"class", "explanation"}}, cause.story);
   if (!cause.steps.empty())
-    html.in("div", {{"class", "scroll"}, {"tabindex", "0"}, {"role", "region"}, {"aria-label", "Sequence diagram"}},
-            [&] { SequenceDiagram(cause.steps).write(html, cause.story); });
-  if (!cause.cure.empty())
-    html.in("p", {}, [&] {
-      html.element("strong", "Usual cure: ");
-      html.prose(cause.cure);
-    });
+    html.in("div", scrolling("Sequence diagram"), [&] { SequenceDiagram(cause.steps).write(html, cause.story); });
+  if (!cause.cure.empty()) {
+    const Element p(html, "p");
+    html.element("strong", "Usual cure: ");
+    html.prose(cause.cure);
+  }
   const scenarios::ScenarioResult* const scenario = scenario_of(suite, run);
   const std::string plan =
       run.real->repeats > 0 && scenario != nullptr ? fmt::format("The fault: {} ", scenario->summary) : "";
@@ -143,11 +131,9 @@ void write_cause(Html& html, const scenarios::SuiteResult& suite, const scenario
 
 void write_real_searches(Html& html, const scenarios::SuiteResult& suite) {
   if (suite.real_searches.empty()) return;
-  html.in("section", {{"id", "search"}, {"aria-labelledby", "search-title"}}, [&] {
-    write_heading(html, "search", "What was tried",
-                  "The application settled after each fault, and its output was judged.");
-    for (const scenarios::RealSearch& search : suite.real_searches) write_real_search(html, search);
-  });
+  const PageSection section(html, "search", "What was tried",
+                            "The application settled after each fault, and its output was judged.");
+  for (const scenarios::RealSearch& search : suite.real_searches) write_real_search(html, search);
 }
 
 }  // namespace wavetank::reports

@@ -77,12 +77,6 @@ int64_t value_at(const Details::Series& series, Time at) {
 
 std::string own_chart_id(size_t series) { return fmt::format("own{}", series); }
 
-std::string own_chart_title(const Details::Series& series) {
-  std::string title = series.name;
-  if (!title.empty()) title.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(title.front())));
-  return title;
-}
-
 /// Only the barrier engine measures commit latency and backpressure.
 bool has_checkpoint_charts(const RunResult& run) { return run.counts.of_records && run.counts.of_checkpoints; }
 
@@ -106,7 +100,7 @@ std::vector<Chart> charts(const RunResult& run) {
   if (run.real) shown.clear();  // the progress of real sources is not visible
   for (size_t i = 0; i < run.details.series.size(); ++i) {
     const Details::Series& series = run.details.series[i];
-    shown.push_back({own_chart_id(i), own_chart_title(series), "", {series.unit}});
+    shown.push_back({own_chart_id(i), capitalized(series.name), "", {series.unit}});
   }
   return shown;
 }
@@ -150,7 +144,7 @@ std::vector<std::string> sample_columns(const RunResult& run) {
   if (run.counts.of_records) names = {"Time", "Read/s", "Committed/s", "Lag", "Fault-free lag"};
   if (has_checkpoint_charts(run)) names.insert(names.end(), {"Commit latency", "Backpressure"});
   if (run.real) names.resize(1);
-  for (const Details::Series& series : run.details.series) names.push_back(own_chart_title(series));
+  for (const Details::Series& series : run.details.series) names.push_back(capitalized(series.name));
   return names;
 }
 
@@ -173,34 +167,17 @@ std::vector<std::string> sample_cells(const RunResult& run, const Point& point) 
 
 void write_table(Html& html, const RunResult& run) {
   const std::vector<Point> points = points_of(run);
-  html.in("details", {{"class", "alternative"}}, [&] {
-    html.element("summary", "Chart data");
-    html.in(
-        "div",
-        {{"class", "scroll"}, {"tabindex", "0"}, {"role", "region"}, {"aria-label", "Chart data, " + run_name(run)}},
-        [&] {
-          html.in("table", {}, [&] {
-            html.element("caption", "Samples of the run");
-            html.in("thead", {}, [&] {
-              html.in("tr", {}, [&] {
-                for (const std::string& name : sample_columns(run))
-                  html.element("th", {{"scope", "col"}, {"class", "number"}}, name);
-              });
-            });
-            html.in("tbody", {}, [&] {
-              const size_t step = std::max<size_t>(points.size() / kTableRows, 1);
-              for (size_t i = 0; i < points.size(); i += step) {
-                const Point& point = points[i];
-                html.in("tr", {}, [&] {
-                  html.element("th", {{"scope", "row"}, {"class", "number"}}, clock_text(point.at));
-                  for (const std::string& cell : sample_cells(run, point))
-                    html.element("td", {{"class", "number"}}, cell);
-                });
-              }
-            });
-          });
-        });
-  });
+  const Disclosure details(html, "Chart data");
+  const PageTable table(
+      html, {.label = "Chart data, " + run_name(run), .caption = "Samples of the run", .show_caption = true},
+      {number_columns(sample_columns(run))});
+  const size_t step = std::max<size_t>(points.size() / kTableRows, 1);
+  for (size_t i = 0; i < points.size(); i += step) {
+    const Point& point = points[i];
+    const Element tr(html, "tr");
+    html.element("th", {{"scope", "row"}, {"class", "number"}}, clock_text(point.at));
+    for (const std::string& cell : sample_cells(run, point)) write_number(html, cell);
+  }
 }
 
 }  // namespace
@@ -232,27 +209,26 @@ void write_charts(Html& html, const RunResult& run, const std::string& id) {
       html.element("output", {{"class", "moment"}}, "");
       html.element("button", {{"type", "button"}, {"class", "whole"}, {"disabled", ""}}, "Reset zoom");
     });
-    for (const Chart& chart : charts(run))
-      html.in("figure", {{"class", "chart"}}, [&] {
-        html.in("figcaption", {}, [&] {
-          html.element("strong", chart.title);
-          html.element("span", {{"class", "quiet"}}, chart.lead);
-          html.in("span", {{"class", "legend"}}, [&] {
-            for (size_t i = 0; i < chart.series.size(); ++i)
-              html.in("span", {{"class", fmt::format("series series-{}", i)}}, [&] {
-                html.element("span", {{"class", "line"}, {"aria-hidden", "true"}}, "");
-                html.text(chart.series[i]);
-                html.element("span", {{"class", "value"}}, "");
-              });
-          });
-        });
-        html.element("div",
-                     {{"class", "plot"},
-                      {"data-chart", chart.id},
-                      {"role", "img"},
-                      {"aria-label", fmt::format("Chart: {}. The table below has the data.", chart.title)}},
-                     "");
+    for (const Chart& chart : charts(run)) {
+      const Element figure(html, "figure", {{"class", "chart"}});
+      html.in("figcaption", {}, [&] {
+        html.element("strong", chart.title);
+        html.element("span", {{"class", "quiet"}}, chart.lead);
+        const Element span(html, "span", {{"class", "legend"}});
+        for (size_t i = 0; i < chart.series.size(); ++i) {
+          const Element span(html, "span", {{"class", fmt::format("series series-{}", i)}});
+          html.element("span", {{"class", "line"}, {"aria-hidden", "true"}}, "");
+          html.text(chart.series[i]);
+          html.element("span", {{"class", "value"}}, "");
+        }
       });
+      html.element("div",
+                   {{"class", "plot"},
+                    {"data-chart", chart.id},
+                    {"role", "img"},
+                    {"aria-label", fmt::format("Chart: {}. The table below has the data.", chart.title)}},
+                   "");
+    }
   });
   write_table(html, run);
 }

@@ -42,22 +42,21 @@ std::vector<CheckRow> check_rows(const scenarios::SuiteResult& suite) {
 }
 
 void write_check_row(Html& html, const CheckRow& row) {
-  html.in("tr", {}, [&] {
-    html.in("th", {{"scope", "row"}}, [&] {
-      html.text(row.first->invariant);
-      html.element("span", {{"class", "summary"}}, row.first->sentence);
-      for (size_t i = 0; i < std::min(row.waivers.size(), kMostWaivers); ++i)
-        html.element("span", {{"class", "summary doubt"}}, "Waived: " + row.waivers[i]);
-      if (row.waivers.size() > kMostWaivers)
-        html.element("span", {{"class", "summary doubt"}},
-                     "and " + counted(row.waivers.size() - kMostWaivers, "more reason"));
-    });
-    for (const auto& [verdict, name] : kVerdictColumns) {
-      const uint64_t runs = row.count(verdict);
-      html.element("td", {{"class", verdict == Verdict::kViolated && runs > 0 ? "number bad" : "number"}},
-                   runs == 0 ? "–" : grouped(runs));
-    }
+  const Element tr(html, "tr");
+  html.in("th", {{"scope", "row"}}, [&] {
+    html.text(row.first->invariant);
+    html.element("span", {{"class", "summary"}}, row.first->sentence);
+    for (size_t i = 0; i < std::min(row.waivers.size(), kMostWaivers); ++i)
+      html.element("span", {{"class", "summary doubt"}}, "Waived: " + row.waivers[i]);
+    if (row.waivers.size() > kMostWaivers)
+      html.element("span", {{"class", "summary doubt"}},
+                   "and " + counted(row.waivers.size() - kMostWaivers, "more reason"));
   });
+  for (const auto& [verdict, name] : kVerdictColumns) {
+    const uint64_t runs = row.count(verdict);
+    html.element("td", {{"class", verdict == Verdict::kViolated && runs > 0 ? "number bad" : "number"}},
+                 runs == 0 ? "–" : grouped(runs));
+  }
 }
 
 /// The summary has room for only a few.
@@ -68,9 +67,16 @@ void write_all_caveats(Html& html, const scenarios::SuiteResult& suite) {
       if (std::ranges::find(caveats, caveat) == caveats.end()) caveats.push_back(caveat);
   if (caveats.empty()) return;
   html.element("h3", explained("caveats"), "Caveats");
-  html.in("ul", {{"class", "reasons"}}, [&] {
-    for (const std::string& caveat : caveats) html.element("li", caveat);
-  });
+  write_reason_list(html, caveats);
+}
+
+void write_check_table(Html& html, const std::vector<CheckRow>& rows) {
+  const char* const title = "Number of runs by check and result";
+  std::vector<Columns> columns{text_columns({"Check"})};
+  for (const auto& [verdict, name] : kVerdictColumns) columns.push_back(term_columns({name}));
+  const Disclosure details(html, title);
+  const PageTable table(html, {"Table of checks", title}, columns);
+  for (const CheckRow& row : rows) write_check_row(html, row);
 }
 
 }  // namespace
@@ -81,25 +87,12 @@ void write_checks(Html& html, const Contents& page) {
   const auto checks_with = [&](Verdict verdict) {
     return std::ranges::count_if(rows, [&](const CheckRow& row) { return row.count(verdict) > 0; });
   };
-  html.in("section", {{"id", "checks"}, {"class", "not-on-paper"}, {"aria-labelledby", "checks-title"}}, [&] {
-    write_heading(html, "checks", "Checks",
-                  fmt::format("{}: {} violated and {} waived in at least one run.", counted(rows.size(), "check"),
-                              checks_with(Verdict::kViolated), checks_with(Verdict::kWaived)));
-    html.in("details", {{"class", "alternative"}}, [&] {
-      html.element("summary", "Number of runs by check and result");
-      write_table(
-          html, "Table of checks", "Number of runs by check and result",
-          [&] {
-            html.element("th", {{"scope", "col"}}, "Check");
-            for (const auto& [verdict, name] : kVerdictColumns)
-              html.element("th", explained(name, {{"scope", "col"}, {"class", "number"}}), name);
-          },
-          [&] {
-            for (const CheckRow& row : rows) write_check_row(html, row);
-          });
-    });
-    write_all_caveats(html, page.suite);
-  });
+  const std::string lead =
+      fmt::format("{}: {} violated and {} waived in at least one run.", counted(rows.size(), "check"),
+                  checks_with(Verdict::kViolated), checks_with(Verdict::kWaived));
+  const PageSection section(html, "checks", "Checks", lead, /*on_paper=*/false);
+  write_check_table(html, rows);
+  write_all_caveats(html, page.suite);
 }
 
 }  // namespace wavetank::reports

@@ -73,34 +73,30 @@ void write_comparison_notes(Html& html, const Comparison& comparison) {
   }
   if (items.empty()) return;
   std::ranges::stable_sort(items, {}, &ComparisonNote::kind);
-  html.in("ul", {{"class", "comparison-notes"}}, [&] {
-    for (size_t i = 0; i < std::min(items.size(), kMostRows); ++i)
-      html.in("li", i < kRowsOnPaper ? Html::Attributes{} : Html::Attributes{{"class", "not-on-paper"}}, [&] {
-        html.element("strong", {{"class", std::string(items[i].tone())}}, std::string(items[i].label()));
-        html.text(
-            fmt::format("{}: {}", comparison.scenarios.size() > 1 ? " (" + items[i].where() + ")" : "", items[i].text));
-      });
-  });
+  const Element ul(html, "ul", {{"class", "comparison-notes"}});
+  for (size_t i = 0; i < std::min(items.size(), kMostRows); ++i) {
+    const Element li(html, "li", i < kRowsOnPaper ? Html::Attributes{} : Html::Attributes{{"class", "not-on-paper"}});
+    html.element("strong", {{"class", std::string(items[i].tone())}}, std::string(items[i].label()));
+    html.text(
+        fmt::format("{}: {}", comparison.scenarios.size() > 1 ? " (" + items[i].where() + ")" : "", items[i].text));
+  }
 }
 
 void write_trial_row(Html& html, const FailureTrial& trial) {
-  html.in("tr", {}, [&] {
-    html.in("th", {{"scope", "row"}}, [&] {
-      html.text(trial.title);
-      html.element("span", {{"class", "summary"}}, trial.command);
-    });
-    html.element("td", !trial.regression.empty() ? "✗ regressed"
-                       : trial.doubt.empty()     ? "no regression"
-                                                 : "? undecided");
-    html.element("td", {{"class", "number"}}, std::to_string(trial.runs));
-    for (const char* figure : {"recovery", "output_gap", "losses", "duplicates"})
-      if (const auto change = std::ranges::find(trial.figures, figure, &FigureChange::figure);
-          change != trial.figures.end())
-        html.in("td", {{"class", tone_of(change->change)}},
-                [&] { write_change_cell(html, figure_change_cell(*change)); });
-      else
-        html.element("td", {{"class", "number"}}, "–");
+  const Element tr(html, "tr");
+  html.in("th", {{"scope", "row"}}, [&] {
+    html.text(trial.title);
+    html.element("span", {{"class", "summary"}}, trial.command);
   });
+  html.element("td", !trial.regression.empty() ? "✗ regressed" : trial.doubt.empty() ? "no regression" : "? undecided");
+  write_number(html, std::to_string(trial.runs));
+  for (const char* figure : {"recovery", "output_gap", "losses", "duplicates"})
+    if (const auto change = std::ranges::find(trial.figures, figure, &FigureChange::figure);
+        change != trial.figures.end())
+      html.in("td", {{"class", tone_of(change->change)}},
+              [&] { write_change_cell(html, figure_change_cell(*change)); });
+    else
+      write_number(html, "–");
 }
 
 void write_trials(Html& html, const Comparison& comparison) {
@@ -111,42 +107,35 @@ void write_trials(Html& html, const Comparison& comparison) {
         trials.push_back(&trial);
   if (trials.empty()) return;
   html.element("h3", "Failures that depend on the changed settings");
-  html.element("p", {{"class", "quiet"}},
-               "Each was simulated with the old settings and with the new. The figures are means.");
-  write_table(
-      html, "Table of the failures that were tried", "Each failure with the old and the new settings",
-      [&] {
-        for (const char* name : {"Failure", "Verdict"}) html.element("th", {{"scope", "col"}}, name);
-        for (const char* name : {"Seeds", "Recovery", "Output gap", "Lost", "Duplicated"})
-          html.element("th", {{"scope", "col"}, {"class", "number"}}, name);
-      },
-      [&] {
-        for (const FailureTrial* trial : trials) write_trial_row(html, *trial);
-      });
+  write_note(html, "Each was simulated with the old settings and with the new. The figures are means.");
+  const PageTable table(html,
+                        {"Table of the failures that were tried", "Each failure with the old and the new settings"},
+                        {text_columns({"Failure", "Verdict"}),
+                         number_columns({"Seeds", "Recovery", "Output gap", "Lost", "Duplicated"})});
+  for (const FailureTrial* trial : trials) write_trial_row(html, *trial);
 }
 
 void write_row(Html& html, const ScenarioComparison& scenario, bool on_paper) {
-  html.in("tr", on_paper ? Html::Attributes{} : Html::Attributes{{"class", "not-on-paper"}}, [&] {
-    html.element("th", {{"scope", "row"}}, scenario.name);
-    html.element("td", verdict_of(scenario));
-    const auto share = [&](uint64_t failing, uint64_t runs) {
-      html.element("td", {{"class", "number"}}, runs == 0 ? "–" : fmt::format("{} of {}", failing, runs));
-    };
-    share(scenario.failing_before, scenario.runs_before);
-    share(scenario.failing, scenario.runs);
-    for (const char* figure : {"p50", "p99", "max"}) {
-      const auto change = std::ranges::find(scenario.recovery, figure, &RecoveryChange::figure);
-      if (change == scenario.recovery.end())
-        html.element("td", {{"class", "number"}}, "–");
-      else
-        html.in("td", {{"class", tone_of(change->change)}}, [&] {
-          write_change_cell(html, recovery_cell(*change));
-          if (const std::string text = interval_text(*change); !text.empty())
-            html.element("span", {{"class", "summary"}}, text);
-        });
-    }
-    html.element("td", {{"class", "number not-on-paper"}}, fmt::format("{}", scenario.same_digest));
-  });
+  const Element tr(html, "tr", on_paper ? Html::Attributes{} : Html::Attributes{{"class", "not-on-paper"}});
+  html.element("th", {{"scope", "row"}}, scenario.name);
+  html.element("td", verdict_of(scenario));
+  const auto share = [&](uint64_t failing, uint64_t runs) {
+    write_number(html, runs == 0 ? "–" : fmt::format("{} of {}", failing, runs));
+  };
+  share(scenario.failing_before, scenario.runs_before);
+  share(scenario.failing, scenario.runs);
+  for (const char* figure : {"p50", "p99", "max"}) {
+    const auto change = std::ranges::find(scenario.recovery, figure, &RecoveryChange::figure);
+    if (change == scenario.recovery.end())
+      write_number(html, "–");
+    else
+      html.in("td", {{"class", tone_of(change->change)}}, [&] {
+        write_change_cell(html, recovery_cell(*change));
+        if (const std::string text = interval_text(*change); !text.empty())
+          html.element("span", {{"class", "summary"}}, text);
+      });
+  }
+  html.element("td", {{"class", "number not-on-paper"}}, fmt::format("{}", scenario.same_digest));
 }
 
 /// Who ran the baseline, and how.
@@ -173,38 +162,29 @@ void write_comparison(Html& html, const Contents& page) {
     };
     return rank(a) < rank(b);
   });
-  html.in("section", {{"id", "baseline"}, {"aria-labelledby", "baseline-title"}}, [&] {
-    write_heading(html, "baseline", "Comparison with the baseline",
-                  is_inconclusive(comparison) ? "Inconclusive."
-                  : comparison.regressed == 0
-                      ? "No regressions."
-                      : fmt::format("{} regressed.", counted(comparison.regressed, "scenario")));
-    write_comparison_notes(html, comparison);
-    html.element("p", {{"class", "quiet"}},
-                 fmt::format("Baseline: {}. Changes below {} % or {} are ignored.", before(comparison),
-                             comparison.noise_floor.percent, for_people(comparison.noise_floor.absolute)));
-    if (std::ranges::any_of(comparison.scenarios, &ScenarioComparison::legacy_recovery))
-      html.element("p", {{"class", "quiet"}}, std::string(kLegacyComparison));
-    html.element("p", {{"class", "quiet not-on-paper"}},
-                 "Each recovery time is followed by its change and the 95 % confidence interval of that change.");
-    write_table(
-        html, "Table of changes", "Each scenario in the baseline and in this build",
-        [&] {
-          for (const char* name : {"Scenario", "Verdict"}) html.element("th", {{"scope", "col"}}, name);
-          for (const char* name : {"Failing before", "Failing now", "p50", "p99", "Max"})
-            html.element("th", {{"scope", "col"}, {"class", "number"}}, name);
-          html.element("th", {{"scope", "col"}, {"class", "number not-on-paper"}}, "Same digest");
-        },
-        [&] {
-          for (size_t i = 0; i < std::min(rows.size(), kMostRows); ++i) write_row(html, *rows[i], i < kRowsOnPaper);
-        });
-    write_rest_of_paper(html, std::min(rows.size(), kRowsOnPaper), rows.size());
-    if (rows.size() > kMostRows)
-      html.element("p", {{"class", "quiet"}},
-                   fmt::format("Not shown: {}. Regressions are listed first.",
-                               counted(rows.size() - kMostRows, "more scenario")));
-    write_trials(html, comparison);
-  });
+  const PageSection section(html, "baseline", "Comparison with the baseline",
+                            is_inconclusive(comparison) ? "Inconclusive."
+                            : comparison.regressed == 0
+                                ? "No regressions."
+                                : fmt::format("{} regressed.", counted(comparison.regressed, "scenario")));
+  write_comparison_notes(html, comparison);
+  write_note(html, fmt::format("Baseline: {}. Changes below {} % or {} are ignored.", before(comparison),
+                               comparison.noise_floor.percent, for_people(comparison.noise_floor.absolute)));
+  if (std::ranges::any_of(comparison.scenarios, &ScenarioComparison::legacy_recovery))
+    write_note(html, std::string(kLegacyComparison));
+  html.element("p", {{"class", "quiet not-on-paper"}},
+               "Each recovery time is followed by its change and the 95 % confidence interval of that change.");
+  PageTable table(
+      html, {"Table of changes", "Each scenario in the baseline and in this build"},
+      {text_columns({"Scenario", "Verdict"}), number_columns({"Failing before", "Failing now", "p50", "p99", "Max"}),
+       Columns{{"Same digest"}, {{"class", "number not-on-paper"}}}});
+  for (size_t i = 0; i < std::min(rows.size(), kMostRows); ++i) write_row(html, *rows[i], i < kRowsOnPaper);
+  table.close();
+  write_rest_of_paper(html, std::min(rows.size(), kRowsOnPaper), rows.size());
+  if (rows.size() > kMostRows)
+    write_note(html, fmt::format("Not shown: {}. Regressions are listed first.",
+                                 counted(rows.size() - kMostRows, "more scenario")));
+  write_trials(html, comparison);
 }
 
 }  // namespace wavetank::reports

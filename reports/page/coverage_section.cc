@@ -28,22 +28,14 @@ int heat(uint64_t count) {
 
 void write_matrix(Html& html, const scenarios::Sweep& sweep) {
   for (const std::string& sentence : sweep_sentences(sweep)) html.element("p", sentence);
-  write_table(
-      html, "Table of the sweep", "Results by fault and crash point",
-      [&] {
-        html.element("th", {{"scope", "col"}}, "Crash point");
-        html.element("th", {{"scope", "col"}, {"class", "number"}}, "Points");
-        for (const std::string& fault : sweep.faults) html.element("th", {{"scope", "col"}}, fault);
-      },
-      [&] {
-        for (const SweepLine& line : sweep_table(sweep))
-          html.in("tr", {}, [&] {
-            html.element("th", {{"scope", "row"}}, line.event);
-            html.element("td", {{"class", "number"}}, line.places);
-            for (const SweepCell& cell : line.faults)
-              html.element("td", {{"class", std::string(cell.tone)}}, cell.text);
-          });
-      });
+  const PageTable table(html, {"Table of the sweep", "Results by fault and crash point"},
+                        {text_columns({"Crash point"}), number_columns({"Points"}), text_columns(sweep.faults)});
+  for (const SweepLine& line : sweep_table(sweep)) {
+    const Element tr(html, "tr");
+    html.element("th", {{"scope", "row"}}, line.event);
+    write_number(html, line.places);
+    for (const SweepCell& cell : line.faults) html.element("td", {{"class", std::string(cell.tone)}}, cell.text);
+  }
 }
 
 }  // namespace
@@ -54,45 +46,28 @@ void write_coverage(Html& html, const Contents& page) {
     for (const scenarios::FaultEncounter& encounter : run.encounters)
       ++rows[encounter.kind][static_cast<size_t>(encounter.phase)];
   if (rows.empty() && !page.suite.exploration && !page.suite.sweep) return;
-  html.in("section", {{"id", "coverage"}, {"aria-labelledby", "coverage-title"}}, [&] {
-    write_heading(
-        html, "coverage", "Coverage",
-        rows.empty()
-            ? ""
-            : "How often each kind of fault first took effect in each phase of the checkpoint protocol. A dash "
-              "marks an untested combination.");
-    if (page.suite.exploration)
-      for (const std::string& sentence : exploration_sentences(*page.suite.exploration)) html.element("p", sentence);
-    if (page.suite.sweep) write_matrix(html, *page.suite.sweep);
-    if (rows.empty()) return;
-    html.in("div", {{"class", "scroll"}, {"tabindex", "0"}, {"role", "region"}, {"aria-label", "Table of coverage"}},
-            [&] {
-              html.in("table", {{"class", "heat"}}, [&] {
-                html.element("caption", {{"class", "hidden"}}, "Faults by kind and protocol phase");
-                html.in("thead", {}, [&] {
-                  html.in("tr", {}, [&] {
-                    html.element("th", {{"scope", "col"}}, "Fault");
-                    for (const char* name : kNames)
-                      html.element("th", explained(name, {{"scope", "col"}, {"class", "number"}}), name);
-                    html.element("th", {{"scope", "col"}, {"class", "number"}}, "total");
-                  });
-                });
-                html.in("tbody", {}, [&] {
-                  for (const auto& [kind, row] : rows)
-                    html.in("tr", {}, [&, &kind = kind, &row = row] {
-                      html.element("th", {{"scope", "row"}}, kind);
-                      uint64_t sum = 0;
-                      for (const uint64_t count : row) {
-                        sum += count;
-                        html.element("td", {{"class", fmt::format("number heat-{}", heat(count))}},
-                                     count == 0 ? "–" : grouped(count));
-                      }
-                      html.element("td", {{"class", "number"}}, grouped(sum));
-                    });
-                });
-              });
-            });
-  });
+  const PageSection section(
+      html, "coverage", "Coverage",
+      rows.empty() ? ""
+                   : "How often each kind of fault first took effect in each phase of the checkpoint protocol. A dash "
+                     "marks an untested combination.");
+  if (page.suite.exploration)
+    for (const std::string& sentence : exploration_sentences(*page.suite.exploration)) html.element("p", sentence);
+  if (page.suite.sweep) write_matrix(html, *page.suite.sweep);
+  if (rows.empty()) return;
+  const PageTable table(
+      html, {.label = "Table of coverage", .caption = "Faults by kind and protocol phase", .style = "heat"},
+      {text_columns({"Fault"}), term_columns({kNames.begin(), kNames.end()}), number_columns({"total"})});
+  for (const auto& [kind, row] : rows) {
+    const Element tr(html, "tr");
+    html.element("th", {{"scope", "row"}}, kind);
+    uint64_t sum = 0;
+    for (const uint64_t count : row) {
+      sum += count;
+      html.element("td", {{"class", fmt::format("number heat-{}", heat(count))}}, count == 0 ? "–" : grouped(count));
+    }
+    write_number(html, grouped(sum));
+  }
 }
 
 }  // namespace wavetank::reports

@@ -16,12 +16,6 @@ using scenarios::CheckpointRow;
 using scenarios::CheckpointStatus;
 using scenarios::RunResult;
 
-std::string blame(const faults::Episode& episode) {
-  std::string text;
-  for (const std::string& fault : episode.faults) text += (text.empty() ? "" : ", ") + fault;
-  return text.empty() ? "unknown cause" : text;
-}
-
 std::string fate_of(const RunResult& run, const faults::Episode& episode) {
   if (episode.censored) return fmt::format("not recovered after {}", for_people(episode.total()));
   if (run.real || (episode.attempts == 0 && !run.counts.of_records)) return for_people(episode.total());
@@ -30,14 +24,13 @@ std::string fate_of(const RunResult& run, const faults::Episode& episode) {
 }
 
 void write_episode(Html& html, const RunResult& run, const faults::Episode& episode, Duration longest) {
-  html.in("li", {}, [&] {
-    html.in("p", {}, [&] {
-      html.element("strong", blame(episode));
-      html.text(fmt::format(" at {}: ", clock_text(episode.began)));
-      html.element("span", {{"class", episode.censored ? "bad" : ""}}, fate_of(run, episode));
-    });
-    write_parts(html, parts_of(run, episode), longest, for_people);
+  const Element li(html, "li");
+  html.in("p", {}, [&] {
+    html.element("strong", episode.faults.empty() ? "unknown cause" : joined(episode.faults));
+    html.text(fmt::format(" at {}: ", clock_text(episode.began)));
+    html.element("span", {{"class", episode.censored ? "bad" : ""}}, fate_of(run, episode));
   });
+  write_parts(html, parts_of(run, episode), longest, for_people);
 }
 
 const char* status_text(CheckpointStatus status) {
@@ -58,22 +51,20 @@ std::string or_dash(const std::optional<Duration>& duration) { return duration ?
 
 void write_checkpoint(Html& html, const CheckpointRow& row, bool any_unaligned) {
   const bool good = row.status == CheckpointStatus::kCompleted;
-  html.in("tr", {}, [&] {
-    const auto number = [&](const std::string& text) { html.element("td", {{"class", "number"}}, text); };
-    html.element("th", {{"scope", "row"}, {"class", "number"}}, checkpoint_name(row));
-    html.element(
-        "td", explained(name_of(row.status), {{"class", good ? "good" : "bad"}}),
-        fmt::format("{}{}{}", status_text(row.status), row.unaligned ? ", unaligned" : "", row.final ? ", final" : ""));
-    number(row.tasks == 0 ? "–" : fmt::format("{} of {}", row.acknowledged, row.tasks));
-    number(clock_text(row.triggered));
-    number(for_people(row.duration));
-    number(or_dash(row.alignment));
-    number(or_dash(row.sync));
-    number(or_dash(row.async));
-    number(row.bytes == 0 ? "–" : size_text(row.bytes));
-    if (any_unaligned) number(row.unaligned ? size_text(row.in_flight_bytes) : "–");
-    html.element("td", row.cause.empty() ? "" : row.cause);
-  });
+  const Element tr(html, "tr");
+  html.element("th", {{"scope", "row"}, {"class", "number"}}, checkpoint_name(row));
+  html.element(
+      "td", explained(name_of(row.status), {{"class", good ? "good" : "bad"}}),
+      fmt::format("{}{}{}", status_text(row.status), row.unaligned ? ", unaligned" : "", row.final ? ", final" : ""));
+  write_number(html, row.tasks == 0 ? "–" : fmt::format("{} of {}", row.acknowledged, row.tasks));
+  write_number(html, clock_text(row.triggered));
+  write_number(html, for_people(row.duration));
+  write_number(html, or_dash(row.alignment));
+  write_number(html, or_dash(row.sync));
+  write_number(html, or_dash(row.async));
+  write_number(html, row.bytes == 0 ? "–" : size_text(row.bytes));
+  if (any_unaligned) write_number(html, row.unaligned ? size_text(row.in_flight_bytes) : "–");
+  html.element("td", row.cause.empty() ? "" : row.cause);
 }
 
 void write_own_table(Html& html, const Details::Table& table, const RunResult& run) {
@@ -86,21 +77,16 @@ void write_own_table(Html& html, const Details::Table& table, const RunResult& r
 
 void write_rows(Html& html, const Details::Table& table, const RunResult& run) {
   constexpr size_t kMostRows = 80;
-  write_table(
-      html, fmt::format("{} of {}", table.title, run_name(run)), table.title,
-      [&] {
-        for (const std::string& column : table.columns) html.element("th", {{"scope", "col"}}, column);
-      },
-      [&] {
-        for (size_t row = 0; row < std::min(table.rows.size(), kMostRows); ++row)
-          html.in("tr", {}, [&] {
-            for (size_t i = 0; i < table.columns.size(); ++i)
-              html.element("td", i < table.rows[row].size() ? table.rows[row][i] : "");
-          });
-      });
+  PageTable rows(html, {fmt::format("{} of {}", table.title, run_name(run)), table.title},
+                 {text_columns(table.columns)});
+  for (size_t row = 0; row < std::min(table.rows.size(), kMostRows); ++row) {
+    std::vector<std::string> cells = table.rows[row];
+    cells.resize(table.columns.size());
+    write_plain_row(html, cells);
+  }
+  rows.close();
   if (table.rows.size() > kMostRows)
-    html.element("p", {{"class", "quiet"}},
-                 fmt::format("The JSON results contain {}.", counted(table.rows.size() - kMostRows, "more row")));
+    write_note(html, fmt::format("The JSON results contain {}.", counted(table.rows.size() - kMostRows, "more row")));
 }
 
 void write_episodes(Html& html, const RunResult& run) {
@@ -108,9 +94,8 @@ void write_episodes(Html& html, const RunResult& run) {
   Duration longest{1};
   for (const faults::Episode& episode : run.episodes) longest = std::max(longest, episode.total());
   html.element("h4", "Recovery phases");
-  html.in("ol", {{"class", "episodes"}}, [&] {
-    for (const faults::Episode& episode : run.episodes) write_episode(html, run, episode, longest);
-  });
+  const Element ol(html, "ol", {{"class", "episodes"}});
+  for (const faults::Episode& episode : run.episodes) write_episode(html, run, episode, longest);
 }
 
 void write_checkpoints(Html& html, const RunResult& run) {
@@ -119,40 +104,24 @@ void write_checkpoints(Html& html, const RunResult& run) {
   if (rows.empty()) return;
   const bool any_unaligned = std::ranges::any_of(rows, &CheckpointRow::unaligned);
   html.element("h4", "Checkpoints");
-  html.in(
-      "div",
-      {{"class", "scroll"}, {"tabindex", "0"}, {"role", "region"}, {"aria-label", "Checkpoints of " + run_name(run)}},
-      [&] {
-        html.in("table", {{"class", "checkpoints"}}, [&] {
-          html.element("caption",
-                       "Alignment, sync and async durations are the maximum over all tasks. Sync is measured only for "
-                       "tasks that align barriers.");
-          html.in("thead", {}, [&] {
-            html.in("tr", {}, [&] {
-              html.element("th", {{"scope", "col"}, {"class", "number"}}, "ID");
-              html.element("th", {{"scope", "col"}}, "Status");
-              for (const char* name :
-                   {"Acknowledged", "Trigger time", "Duration", "Alignment", "Sync", "Async", "Size"})
-                html.element("th", explained(name, {{"scope", "col"}, {"class", "number"}}), name);
-              if (any_unaligned)
-                html.element("th", explained("In-flight data", {{"scope", "col"}, {"class", "number"}}),
-                             "In-flight data");
-              html.element("th", {{"scope", "col"}}, "Failure cause");
-            });
-          });
-          html.in("tbody", {}, [&] {
-            for (size_t i = 0; i < std::min(rows.size(), kMostRows); ++i)
-              write_checkpoint(html, rows[i], any_unaligned);
-          });
-        });
-      });
+  Columns figures = term_columns({"Acknowledged", "Trigger time", "Duration", "Alignment", "Sync", "Async", "Size"});
+  if (any_unaligned) figures.names.emplace_back("In-flight data");
+  const char* const caption =
+      "Alignment, sync and async durations are the maximum over all tasks. Sync is measured only for "
+      "tasks that align barriers.";
+  PageTable table(
+      html,
+      {.label = "Checkpoints of " + run_name(run), .caption = caption, .show_caption = true, .style = "checkpoints"},
+      {number_columns({"ID"}), text_columns({"Status"}), figures, text_columns({"Failure cause"})});
+  for (size_t i = 0; i < std::min(rows.size(), kMostRows); ++i) write_checkpoint(html, rows[i], any_unaligned);
+  table.close();
   if (rows.size() <= kMostRows) return;
   const uint64_t all = std::max<uint64_t>(rows.size(), run.counts.checkpoints + run.counts.aborted_checkpoints);
   std::string rest = fmt::format("The JSON results contain {}", counted(rows.size() - kMostRows, "more checkpoint"));
   if (all > rows.size())
     rest += fmt::format(". The results and the timeline above keep only the first {} of {}", grouped(rows.size()),
                         grouped(all));
-  html.element("p", {{"class", "quiet"}}, rest + ".");
+  write_note(html, rest + ".");
 }
 
 std::vector<const RunResult*> runs_in_depth(const scenarios::SuiteResult& suite) {
@@ -179,31 +148,28 @@ void write_depth(Html& html, const Contents& page, const RunResult& run, const s
   const bool fails = failing(page.suite, run);
   Html::Attributes attributes{{"class", "run"}, {"id", id}};
   if (open) attributes.push_back({"open", ""});
-  html.in("details", attributes, [&] {
-    html.in("summary", {}, [&] {
-      html.in("h3", {}, [&] {
-        html.text(fmt::format("{}, seed {} ", run.scenario, run.seed));
-        html.element("span", {{"class", fails ? "badge bad" : "badge good"}}, fails ? "✗ failed" : "✓ passed");
-      });
-    });
-    std::string figures;
-    for (const std::string& part :
-         {counts_text(run.counts, "record"), counters_text(run.details.counters), measures_text(run.details.measures)})
-      if (!part.empty()) figures += part + "; ";
-    html.element("p", {{"class", "quiet"}},
-                 fmt::format("{}{} of {} time.", figures, for_people(run.virtual_time),
-                             !run.real                 ? "simulated"
-                             : run.real->deterministic ? "virtual"
-                                                       : "real"));
-    if (!run.copies.empty()) write_own_table(html, copies_table(run), run);
-    write_lanes(html, run);
-    write_process_logs(html, run);
-    write_charts(html, run, id);
-    write_episodes(html, run);
-    write_checkpoints(html, run);
-    write_topology(html, run);
-    for (const Details::Table& table : run.details.tables) write_own_table(html, table, run);
+  const Element details(html, "details", attributes);
+  html.in("summary", {}, [&] {
+    const Element h3(html, "h3");
+    html.text(fmt::format("{}, seed {} ", run.scenario, run.seed));
+    html.element("span", {{"class", fails ? "badge bad" : "badge good"}}, fails ? "✗ failed" : "✓ passed");
   });
+  std::string figures;
+  for (const std::string& part :
+       {counts_text(run.counts, "record"), counters_text(run.details.counters), measures_text(run.details.measures)})
+    if (!part.empty()) figures += part + "; ";
+  write_note(html, fmt::format("{}{} of {} time.", figures, for_people(run.virtual_time),
+                               !run.real                 ? "simulated"
+                               : run.real->deterministic ? "virtual"
+                                                         : "real"));
+  if (!run.copies.empty()) write_own_table(html, copies_table(run), run);
+  write_lanes(html, run);
+  write_process_logs(html, run);
+  write_charts(html, run, id);
+  write_episodes(html, run);
+  write_checkpoints(html, run);
+  write_topology(html, run);
+  for (const Details::Table& table : run.details.tables) write_own_table(html, table, run);
 }
 
 }  // namespace wavetank::reports

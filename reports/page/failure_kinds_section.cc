@@ -17,25 +17,24 @@ constexpr size_t kFewKinds = 4;
 
 /// `told`: with the scenario's summary.
 void write_kind(Html& html, const FailureKind& kind, bool name_scenario, bool told) {
-  html.in("tr", {}, [&] {
-    html.in("th", {{"scope", "row"}}, [&] {
-      html.text(name_scenario ? kind.scenario->name + " " : kind.faults);
-      if (name_scenario) html.element("span", {{"class", "detail"}}, kind.faults);
-      if (name_scenario && told) html.element("span", {{"class", "summary on-paper"}}, kind.scenario->summary);
-    });
-    const auto cell = [&](const std::string& text, const char* tone = "") {
-      html.element("td", {{"class", fmt::format("number {}", tone)}}, text);
-    };
-    if (kind.recoveries == 0) {
-      for (const char* text : {"no recovery needed", "–", "–", "–"}) cell(text);
-      return;
-    }
-    cell((2 * kind.unfinished > kind.recoveries ? "> " : "") + for_people(kind.typical));
-    cell((kind.unfinished > 0 ? "> " : "") + for_people(kind.longest));
-    const std::optional<Duration>& limit = kind.scenario->recovery_limit;
-    cell(limit ? for_people(*limit) : "–");
-    cell(limit ? fmt::format("{} of {}", kind.over, kind.recoveries) : "–", kind.over > 0 && limit ? "bad" : "");
+  const Element tr(html, "tr");
+  html.in("th", {{"scope", "row"}}, [&] {
+    html.text(name_scenario ? kind.scenario->name + " " : kind.faults);
+    if (name_scenario) html.element("span", {{"class", "detail"}}, kind.faults);
+    if (name_scenario && told) html.element("span", {{"class", "summary on-paper"}}, kind.scenario->summary);
   });
+  const auto cell = [&](const std::string& text, const char* tone = "") {
+    html.element("td", {{"class", fmt::format("number {}", tone)}}, text);
+  };
+  if (kind.recoveries == 0) {
+    for (const char* text : {"no recovery needed", "–", "–", "–"}) cell(text);
+    return;
+  }
+  cell((2 * kind.unfinished > kind.recoveries ? "> " : "") + for_people(kind.typical));
+  cell((kind.unfinished > 0 ? "> " : "") + for_people(kind.longest));
+  const std::optional<Duration>& limit = kind.scenario->recovery_limit;
+  cell(limit ? for_people(*limit) : "–");
+  cell(limit ? fmt::format("{} of {}", kind.over, kind.recoveries) : "–", kind.over > 0 && limit ? "bad" : "");
 }
 
 }  // namespace
@@ -48,27 +47,18 @@ void write_failure_kinds(Html& html, const Contents& page) {
   std::set<const scenarios::ScenarioResult*> scenarios;
   for (const FailureKind& kind : kinds) scenarios.insert(kind.scenario);
   if (kinds.size() == scenarios.size()) return;
-  html.in("section", {{"id", "kinds"}, {"aria-labelledby", "kinds-title"}}, [&] {
-    write_heading(html, "kinds", "Recovery time by fault",
-                  !has_real_runs(page.suite) && processes_records(page.suite)
-                      ? "The time from the first effect of a fault until the output is on time again."
-                      : "The time from the first effect of a fault until the system has recovered.");
-    write_table(
-        html, "Table of faults", "Recovery time by fault",
-        [&] {
-          html.element("th", {{"scope", "col"}}, "Fault");
-          for (const char* name : {"Median", "Longest", "Limit", "Over the limit"})
-            html.element("th", {{"scope", "col"}, {"class", "number"}}, name);
-        },
-        [&] {
-          for (size_t i = 0; i < std::min(kinds.size(), kMostKinds); ++i)
-            write_kind(html, kinds[i], page.suite.scenarios.size() > 1, kinds.size() <= kFewKinds);
-        });
-    if (kinds.size() > kMostKinds)
-      html.element("p", {{"class", "quiet"}},
-                   fmt::format("Not shown: {}, none of them closer to its limit.",
-                               counted(kinds.size() - kMostKinds, "more fault")));
-  });
+  const PageSection section(html, "kinds", "Recovery time by fault",
+                            !has_real_runs(page.suite) && processes_records(page.suite)
+                                ? "The time from the first effect of a fault until the output is on time again."
+                                : "The time from the first effect of a fault until the system has recovered.");
+  PageTable table(html, {"Table of faults", "Recovery time by fault"},
+                  {text_columns({"Fault"}), number_columns({"Median", "Longest", "Limit", "Over the limit"})});
+  for (size_t i = 0; i < std::min(kinds.size(), kMostKinds); ++i)
+    write_kind(html, kinds[i], page.suite.scenarios.size() > 1, kinds.size() <= kFewKinds);
+  table.close();
+  if (kinds.size() > kMostKinds)
+    write_note(html, fmt::format("Not shown: {}, none of them closer to its limit.",
+                                 counted(kinds.size() - kMostKinds, "more fault")));
 }
 
 }  // namespace wavetank::reports

@@ -39,53 +39,38 @@ std::string outcome_text(const RunResult& run) {
 }
 
 void write_finding(Html& html, const faults::Finding& finding) {
-  html.in("div", {{"class", "finding"}}, [&] {
-    html.in("p", {}, [&] {
-      html.element("strong", "Violated: " + finding.sentence);
-      html.text(" ");
-      html.element("code", finding.invariant);
-    });
-    html.element("p", {{"class", "bad"}}, finding.summary);
-    if (!finding.advice.empty()) html.in("p", {{"class", "advice"}}, [&] { html.prose(finding.advice); });
-    if (finding.witnesses.empty()) return;
-    const size_t shown = std::min(finding.witnesses.size(), kWitnesses);
-    html.in("ul", {{"class", "witnesses"}}, [&] {
-      for (size_t i = 0; i < shown; ++i) html.element("li", finding.witnesses[i]);
-      const uint64_t all = std::max<uint64_t>(finding.violations, finding.witnesses.size());
-      if (all > shown) html.element("li", fmt::format("and {} more", grouped(all - shown)));
-    });
+  const Element div(html, "div", {{"class", "finding"}});
+  html.in("p", {}, [&] {
+    html.element("strong", "Violated: " + finding.sentence);
+    html.text(" ");
+    html.element("code", finding.invariant);
   });
+  html.element("p", {{"class", "bad"}}, finding.summary);
+  if (!finding.advice.empty()) html.prose("p", {{"class", "advice"}}, finding.advice);
+  if (finding.witnesses.empty()) return;
+  const size_t shown = std::min(finding.witnesses.size(), kWitnesses);
+  const Element ul(html, "ul", {{"class", "witnesses"}});
+  for (size_t i = 0; i < shown; ++i) html.element("li", finding.witnesses[i]);
+  const uint64_t all = std::max<uint64_t>(finding.violations, finding.witnesses.size());
+  if (all > shown) html.element("li", fmt::format("and {} more", grouped(all - shown)));
 }
 
 void write_ledger(Html& html, const RunResult& run) {
   if (run.ledger.empty()) return;
-  html.in("div",
-          {{"class", "scroll"}, {"tabindex", "0"}, {"role", "region"}, {"aria-label", "Faults of " + run_name(run)}},
-          [&] {
-            html.in("table", {}, [&] {
-              html.element("caption", "Faults injected in this run");
-              html.in("thead", {}, [&] {
-                html.in("tr", {}, [&] {
-                  for (const char* name : {"Fault", "Kind", "From", "Until", "Affected"})
-                    html.element("th", {{"scope", "col"}}, name);
-                });
-              });
-              html.in("tbody", {}, [&] {
-                for (const faults::LedgerEntry& entry : run.ledger)
-                  html.in("tr", {}, [&] {
-                    html.element("th", {{"scope", "row"}}, entry.id);
-                    html.element("td", entry.kind);
-                    html.element("td", {{"class", "when"}}, entry.started ? clock_text(entry.start) : "never");
-                    html.element("td", {{"class", "when"}},
-                                 !entry.started               ? ""
-                                 : entry.end == Time::never() ? "end of run"
-                                                              : clock_text(entry.end));
-                    html.element("td",
-                                 entry.what.empty() || (entry.started && entry.touched == 0) ? "nothing" : entry.what);
-                  });
-              });
-            });
-          });
+  const PageTable table(
+      html, {.label = "Faults of " + run_name(run), .caption = "Faults injected in this run", .show_caption = true},
+      {text_columns({"Fault", "Kind", "From", "Until", "Affected"})});
+  for (const faults::LedgerEntry& entry : run.ledger) {
+    const Element tr(html, "tr");
+    html.element("th", {{"scope", "row"}}, entry.id);
+    html.element("td", entry.kind);
+    html.element("td", {{"class", "when"}}, entry.started ? clock_text(entry.start) : "never");
+    html.element("td", {{"class", "when"}},
+                 !entry.started               ? ""
+                 : entry.end == Time::never() ? "end of run"
+                                              : clock_text(entry.end));
+    html.element("td", entry.what.empty() || (entry.started && entry.touched == 0) ? "nothing" : entry.what);
+  }
 }
 
 /// The story of each record: a headline, and below it the steps, which begin with their time.
@@ -117,29 +102,28 @@ void write_shrunk(Html& html, const RunResult& run) {
   std::string faults;
   for (const std::string& fault : shrunk.faults) faults += fault + "\n";
   if (!faults.empty()) html.element("pre", {{"tabindex", "0"}}, faults);
-  if (!shrunk.smaller.empty())
-    html.in("ul", {{"class", "smaller"}}, [&] {
-      for (const scenarios::SmallerSetting& setting : shrunk.smaller) html.element("li", smaller_text(setting));
-    });
+  if (!shrunk.smaller.empty()) {
+    const Element ul(html, "ul", {{"class", "smaller"}});
+    for (const scenarios::SmallerSetting& setting : shrunk.smaller) html.element("li", smaller_text(setting));
+  }
   if (const std::string command = shrunk_command(run); !command.empty())
     write_command(html, "Run the minimal reproducer", command);
 }
 
 void write_failure(Html& html, const Contents& page, const RunResult& run) {
-  html.in("section", {{"class", "failure"}, {"aria-label", "Failure of " + run_name(run)}}, [&] {
-    html.in("h3", {}, [&] {
-      html.text(fmt::format("{}, seed {} ", run.scenario, run.seed));
-      html.in("span", {{"class", "badge bad"}}, [&] { html.text("✗ " + outcome_text(run)); });
-    });
-    if (!run.trouble.empty()) html.element("pre", {{"tabindex", "0"}}, run.trouble);
-    for (const faults::Finding& finding : run.findings)
-      if (finding.verdict == faults::Verdict::kViolated) write_finding(html, finding);
-    write_story(html, run);
-    write_ledger(html, run);
-    write_shrunk(html, run);
-    write_command(html, "Reproduce", reproduce_command(run, page.suite.settings));
-    if (!run.reproducer.empty()) html.element("p", {{"class", "quiet"}}, "Reproducer: " + run.reproducer);
+  const Element section(html, "section", {{"class", "failure"}, {"aria-label", "Failure of " + run_name(run)}});
+  html.in("h3", {}, [&] {
+    html.text(fmt::format("{}, seed {} ", run.scenario, run.seed));
+    html.in("span", {{"class", "badge bad"}}, [&] { html.text("✗ " + outcome_text(run)); });
   });
+  if (!run.trouble.empty()) html.element("pre", {{"tabindex", "0"}}, run.trouble);
+  for (const faults::Finding& finding : run.findings)
+    if (finding.verdict == faults::Verdict::kViolated) write_finding(html, finding);
+  write_story(html, run);
+  write_ledger(html, run);
+  write_shrunk(html, run);
+  write_command(html, "Reproduce", reproduce_command(run, page.suite.settings));
+  if (!run.reproducer.empty()) write_note(html, "Reproducer: " + run.reproducer);
 }
 
 /// Verdicts over all runs that went wrong, or could not be given.
@@ -149,14 +133,13 @@ void write_reasons(Html& html, const Contents& page) {
     if (!scenario.reasons.empty()) open.push_back(&scenario);
   if (open.empty()) return;
   html.element("h3", "Checks across all runs of a scenario");
-  html.in("ul", {{"class", "reasons"}}, [&] {
-    for (const ScenarioResult* scenario : open)
-      for (const std::string& reason : scenario->reasons)
-        html.in("li", {}, [&] {
-          html.element("strong", scenario->name);
-          html.prose(": " + reason);
-        });
-  });
+  const Element ul(html, "ul", {{"class", "reasons"}});
+  for (const ScenarioResult* scenario : open)
+    for (const std::string& reason : scenario->reasons) {
+      const Element li(html, "li");
+      html.element("strong", scenario->name);
+      html.prose(": " + reason);
+    }
 }
 
 /// Of failures that are alike, some with a card each, and all by name.
@@ -165,7 +148,7 @@ size_t write_group(Html& html, const Contents& page, const FailureGroup& group, 
   const std::vector<const RunResult*> told = group.told(std::min(most, kWholeFailures));
   for (const RunResult* run : told) write_failure(html, page, *run);
   if (group.runs() == told.size()) return told.size();
-  html.element("p", {{"class", "quiet"}}, fmt::format("{} shown above. All runs with this failure:", told.size()));
+  write_note(html, fmt::format("{} shown above. All runs with this failure:", told.size()));
   html.in("ul", {{"class", "quiet"}}, [&] {
     for (const FailingScenario& scenario : group.scenarios)
       html.element("li", fmt::format("{}, {}", scenario.name, scenario.seeds(kMostSeeds)));
@@ -179,13 +162,11 @@ void write_failures(Html& html, const Contents& page) {
   const std::vector<FailureGroup> groups = failure_groups(page.suite);
   const bool reasons = std::ranges::any_of(page.suite.scenarios, [](const auto& s) { return !s.reasons.empty(); });
   if (groups.empty() && !reasons) return;
-  html.in("section", {{"id", "failures"}, {"aria-labelledby", "failures-title"}}, [&] {
-    write_heading(html, "failures", groups.empty() ? "Inconclusive results" : "Failures",
-                  groups.empty() ? "" : "Runs are grouped by the checks that they violate.");
-    write_reasons(html, page);
-    size_t shown = 0;
-    for (const FailureGroup& group : groups) shown += write_group(html, page, group, kMostFailures - shown);
-  });
+  const PageSection section(html, "failures", groups.empty() ? "Inconclusive results" : "Failures",
+                            groups.empty() ? "" : "Runs are grouped by the checks that they violate.");
+  write_reasons(html, page);
+  size_t shown = 0;
+  for (const FailureGroup& group : groups) shown += write_group(html, page, group, kMostFailures - shown);
 }
 
 }  // namespace wavetank::reports

@@ -46,34 +46,28 @@ void write_line(Html& html, const std::vector<TrendPoint>& points) {
   const auto y = [&](Duration length) {
     return percent(92 - 80 * static_cast<double>(length.ns) / static_cast<double>(most.ns), 100);
   };
-  html.in(
-      "svg",
-      {{"class", "trend"},
-       {"role", "img"},
-       {"aria-label", "Median recovery over builds; the table below has the data"}},
-      [&] {
-        for (size_t i = 1; i < points.size(); ++i)
-          if (points[i - 1].p50 && points[i].p50)
-            html.empty("line", {{"class", "between"},
-                                {"x1", x(i - 1)},
-                                {"y1", y(*points[i - 1].p50)},
-                                {"x2", x(i)},
-                                {"y2", y(*points[i].p50)}});
-        for (size_t i = 0; i < points.size(); ++i)
-          if (points[i].recoveries > 0 && !points[i].p50)
-            html.in("g", {{"class", "out"}}, [&] {
-              html.element("title", fmt::format("{}: at least half of the recoveries did not finish", points[i].build));
-              html.element("text", {{"x", x(i)}, {"y", "14"}, {"text-anchor", "middle"}}, "↑");
-            });
-        for (size_t i = 0; i < points.size(); ++i)
-          if (points[i].p50)
-            html.in("circle",
-                    {{"class", changed(points[i]) ? "out" : "candidate"},
-                     {"cx", x(i)},
-                     {"cy", y(*points[i].p50)},
-                     {"r", changed(points[i]) ? "6" : "3.5"}},
-                    [&] { html.element("title", fmt::format("{}: {}", points[i].build, for_people(*points[i].p50))); });
-      });
+  const Element svg(html, "svg", drawing("trend", "Median recovery over builds; the table below has the data"));
+  for (size_t i = 1; i < points.size(); ++i)
+    if (points[i - 1].p50 && points[i].p50)
+      html.empty("line", {{"class", "between"},
+                          {"x1", x(i - 1)},
+                          {"y1", y(*points[i - 1].p50)},
+                          {"x2", x(i)},
+                          {"y2", y(*points[i].p50)}});
+  for (size_t i = 0; i < points.size(); ++i)
+    if (points[i].recoveries > 0 && !points[i].p50) {
+      const Element g(html, "g", {{"class", "out"}});
+      html.element("title", fmt::format("{}: at least half of the recoveries did not finish", points[i].build));
+      html.element("text", {{"x", x(i)}, {"y", "14"}, {"text-anchor", "middle"}}, "↑");
+    }
+  for (size_t i = 0; i < points.size(); ++i)
+    if (points[i].p50)
+      html.in("circle",
+              {{"class", changed(points[i]) ? "out" : "candidate"},
+               {"cx", x(i)},
+               {"cy", y(*points[i].p50)},
+               {"r", changed(points[i]) ? "6" : "3.5"}},
+              [&] { html.element("title", fmt::format("{}: {}", points[i].build, for_people(*points[i].p50))); });
 }
 
 /// What became worse over builds, then what became better, then the rest.
@@ -94,30 +88,22 @@ std::string last_change(const Trend& trend) {
 
 /// A line for each scenario, where there is no room for every build.
 void write_overview(Html& html, const std::vector<const Trend*>& trends) {
-  html.in("div", {{"class", "only-on-paper"}}, [&] {
-    write_table(
-        html, "Trend summary", "The median recovery of each scenario over builds",
-        [&] {
-          html.element("th", {{"scope", "col"}}, "Scenario");
-          html.element("th", {{"scope", "col"}}, "Median recovery time by build");
-          for (const char* name : {"Builds", "First", "Newest"})
-            html.element("th", {{"scope", "col"}, {"class", "number"}}, name);
-          html.element("th", {{"scope", "col"}}, "Change");
-        },
-        [&] {
-          for (size_t i = 0; i < std::min(trends.size(), kTrendsOnPaper); ++i)
-            html.in("tr", {}, [&] {
-              const std::vector<TrendPoint> points = newest(*trends[i]);
-              html.element("th", {{"scope", "row"}}, trends[i]->scenario);
-              html.in("td", {}, [&] { write_line(html, points); });
-              html.element("td", {{"class", "number"}}, grouped(points.size()));
-              html.element("td", {{"class", "number"}}, length_text(points.front().p50));
-              html.element("td", {{"class", "number"}}, length_text(points.back().p50));
-              html.element("td", last_change(*trends[i]));
-            });
-        });
-    write_rest_of_paper(html, std::min(trends.size(), kTrendsOnPaper), trends.size());
-  });
+  const Element div(html, "div", {{"class", "only-on-paper"}});
+  PageTable table(html, {"Trend summary", "The median recovery of each scenario over builds"},
+                  {text_columns({"Scenario", "Median recovery time by build"}),
+                   number_columns({"Builds", "First", "Newest"}), text_columns({"Change"})});
+  for (size_t i = 0; i < std::min(trends.size(), kTrendsOnPaper); ++i) {
+    const Element tr(html, "tr");
+    const std::vector<TrendPoint> points = newest(*trends[i]);
+    html.element("th", {{"scope", "row"}}, trends[i]->scenario);
+    html.in("td", {}, [&] { write_line(html, points); });
+    write_number(html, grouped(points.size()));
+    write_number(html, length_text(points.front().p50));
+    write_number(html, length_text(points.back().p50));
+    html.element("td", last_change(*trends[i]));
+  }
+  table.close();
+  write_rest_of_paper(html, std::min(trends.size(), kTrendsOnPaper), trends.size());
 }
 
 void write_trend(Html& html, const Trend& trend) {
@@ -128,31 +114,23 @@ void write_trend(Html& html, const Trend& trend) {
                  "Median recovery time by build. The axis starts at zero; an arrow marks an unfinished recovery.");
     write_line(html, points);
   }
-  write_table(
-      html, "Builds of " + trend.scenario, "Builds, oldest first",
-      [&] {
-        html.element("th", {{"scope", "col"}}, "Build");
-        for (const char* name : {"Runs", "Failing", "p50", "p99", "Max"})
-          html.element("th", {{"scope", "col"}, {"class", "number"}}, name);
-        html.element("th", {{"scope", "col"}}, "Change");
-      },
-      [&] {
-        for (const TrendPoint& point : points)
-          html.in("tr", {}, [&] {
-            html.in("th", {{"scope", "row"}}, [&] {
-              html.text(point.build);
-              if (point.sampled)
-                html.element("span", {{"class", "summary"}}, "Older format: one recovery with a restart per run.");
-            });
-            const auto cell = [&](const std::string& text) { html.element("td", {{"class", "number"}}, text); };
-            cell(grouped(point.runs));
-            cell(grouped(point.failing));
-            cell(length_text(point.p50));
-            cell(quantile_cell(99, point.recoveries, length_text(point.p99)));
-            cell(length_text(point.max));
-            html.element("td", change_text(point));
-          });
-      });
+  const PageTable table(
+      html, {"Builds of " + trend.scenario, "Builds, oldest first"},
+      {text_columns({"Build"}), number_columns({"Runs", "Failing", "p50", "p99", "Max"}), text_columns({"Change"})});
+  for (const TrendPoint& point : points) {
+    const Element tr(html, "tr");
+    html.in("th", {{"scope", "row"}}, [&] {
+      html.text(point.build);
+      if (point.sampled)
+        html.element("span", {{"class", "summary"}}, "Older format: one recovery with a restart per run.");
+    });
+    write_number(html, grouped(point.runs));
+    write_number(html, grouped(point.failing));
+    write_number(html, length_text(point.p50));
+    write_number(html, quantile_cell(99, point.recoveries, length_text(point.p99)));
+    write_number(html, length_text(point.max));
+    html.element("td", change_text(point));
+  }
 }
 
 }  // namespace
@@ -162,16 +140,14 @@ void write_history(Html& html, const Contents& page) {
   std::vector<const Trend*> trends;
   for (const Trend& trend : *page.trends) trends.push_back(&trend);
   std::ranges::stable_sort(trends, {}, [](const Trend* trend) { return rank_of(*trend); });
-  html.in("section", {{"id", "history"}, {"aria-labelledby", "history-title"}}, [&] {
-    write_heading(html, "history", "Build history",
-                  "A large dot marks a change that exceeds the normal variation between runs.");
-    write_overview(html, trends);
-    for (size_t i = 0; i < std::min(trends.size(), kMostScenarios); ++i) write_trend(html, *trends[i]);
-    if (trends.size() > kMostScenarios)
-      html.element("p", {{"class", "quiet not-on-paper"}},
-                   fmt::format("Not shown: {}. To see all, use wavetank history show.",
-                               counted(trends.size() - kMostScenarios, "more scenario")));
-  });
+  const PageSection section(html, "history", "Build history",
+                            "A large dot marks a change that exceeds the normal variation between runs.");
+  write_overview(html, trends);
+  for (size_t i = 0; i < std::min(trends.size(), kMostScenarios); ++i) write_trend(html, *trends[i]);
+  if (trends.size() > kMostScenarios)
+    html.element("p", {{"class", "quiet not-on-paper"}},
+                 fmt::format("Not shown: {}. To see all, use wavetank history show.",
+                             counted(trends.size() - kMostScenarios, "more scenario")));
 }
 
 }  // namespace wavetank::reports

@@ -64,6 +64,10 @@ void Html::prose(std::string_view content) {
   }
 }
 
+void Html::prose(std::string_view tag, const Attributes& attributes, std::string_view content) {
+  in(tag, attributes, [&] { prose(content); });
+}
+
 void Html::empty(std::string_view tag, const Attributes& attributes) {
   open(tag, attributes);
   written_.back() = '/';

@@ -33,6 +33,7 @@ class Html {
   void element(std::string_view tag, std::string_view text) { element(tag, {}, text); }
   /// A text in which backticks enclose code.
   void prose(std::string_view text);
+  void prose(std::string_view tag, const Attributes& attributes, std::string_view text);
   /// An element without content: void in HTML, empty in SVG.
   void empty(std::string_view tag, const Attributes& attributes);
   void text(std::string_view text) { written_ += escaped(text); }
@@ -45,10 +46,26 @@ class Html {
   std::string take() { return std::move(written_); }
 
  private:
+  friend class Element;
   void open(std::string_view tag, const Attributes& attributes);
   void close(std::string_view tag);
 
   std::string written_;
+};
+
+/// An element that stays open until the end of the scope. `tag` must outlive it.
+class Element {
+ public:
+  Element(Html& html, std::string_view tag, const Html::Attributes& attributes = {}) : html_(html), tag_(tag) {
+    html.open(tag, attributes);
+  }
+  Element(const Element&) = delete;
+  Element& operator=(const Element&) = delete;
+  ~Element() { html_.close(tag_); }
+
+ private:
+  Html& html_;
+  std::string_view tag_;
 };
 
 /// A place or width in a drawing that is as wide as its room: `part` of `whole` as "12.345%".

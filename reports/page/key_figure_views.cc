@@ -26,27 +26,25 @@ std::string marked_note(const KeyFigure& figure) {
 void write_meter(Html& html, const KeyFigure& figure) {
   if (!figure.value || figure.limit <= 0) return;
   const auto whole = static_cast<double>(std::max(*figure.value, figure.limit.value_or(0)));
-  html.in("svg", {{"class", "meter"}, {"aria-hidden", "true"}}, [&] {
-    html.empty("rect",
-               {{"class", "used"}, {"width", percent(static_cast<double>(*figure.value), whole)}, {"height", "6"}});
-    if (figure.value > figure.limit)
-      html.empty("rect", {{"class", "end"},
-                          {"x", percent(static_cast<double>(figure.limit.value_or(0)), whole)},
-                          {"width", "3"},
-                          {"height", "6"}});
-  });
+  const Element svg(html, "svg", {{"class", "meter"}, {"aria-hidden", "true"}});
+  html.empty("rect",
+             {{"class", "used"}, {"width", percent(static_cast<double>(*figure.value), whole)}, {"height", "6"}});
+  if (figure.value > figure.limit)
+    html.empty("rect", {{"class", "end"},
+                        {"x", percent(static_cast<double>(figure.limit.value_or(0)), whole)},
+                        {"width", "3"},
+                        {"height", "6"}});
 }
 
 void write_key_cell(Html& html, const KeyFigure* figure) {
   if (figure == nullptr) return html.element("td", {{"class", "number"}, {"data-value", "-1"}}, "–");
   const Html::Attributes attributes{{"class", fmt::format("number {}", figure->tone())},
                                     {"data-value", std::to_string(figure->value.value_or(-1))}};
-  html.in("td", attributes, [&] {
-    html.text(figure->text);
-    const bool limited = figure->status != KeyFigure::Status::kUnlimited;
-    if (limited && (figure->is_time() || figure->limit))
-      html.element("span", {{"class", "summary"}}, marked_note(*figure));
-  });
+  const Element td(html, "td", attributes);
+  html.text(figure->text);
+  const bool limited = figure->status != KeyFigure::Status::kUnlimited;
+  if (limited && (figure->is_time() || figure->limit))
+    html.element("span", {{"class", "summary"}}, marked_note(*figure));
 }
 
 }  // namespace
@@ -67,40 +65,35 @@ void write_key_badge(Html& html, const ScenarioFigures& one) {
 
 void write_key_tiles(Html& html, const std::vector<KeyFigure>& figures) {
   if (figures.empty()) return;
-  html.in("ul", {{"class", "tiles key-tiles"}, {"aria-label", "Key figures"}}, [&] {
-    for (const KeyFigure& figure : figures)
-      html.in("li", {{"class", fmt::format("tile {}{}", figure.is_time() ? "time " : "", figure.tone())}}, [&] {
-        html.element("span", explained(figure.name, {{"class", "name"}}), figure.name);
-        html.element("span", {{"class", "figure"}}, figure.text);
-        write_meter(html, figure);
-        html.element("span", {{"class", "note"}}, marked_note(figure));
-      });
-  });
+  const Element ul(html, "ul", {{"class", "tiles key-tiles"}, {"aria-label", "Key figures"}});
+  for (const KeyFigure& figure : figures) {
+    const Element li(html, "li", {{"class", fmt::format("tile {}{}", figure.is_time() ? "time " : "", figure.tone())}});
+    html.element("span", explained(figure.name, {{"class", "name"}}), figure.name);
+    html.element("span", {{"class", "figure"}}, figure.text);
+    write_meter(html, figure);
+    html.element("span", {{"class", "note"}}, marked_note(figure));
+  }
 }
 
 void write_key_table(Html& html, const scenarios::SuiteResult& suite, const std::vector<ScenarioFigures>& all) {
   const std::vector<KeyFigure> columns = worst_figures(all);
-  const auto head = [&] {
-    for (const char* name : {"Scenario", "Verdict"}) html.element("th", {{"scope", "col"}}, name);
-    for (const KeyFigure& column : columns)
-      html.element("th", explained(column.name, {{"scope", "col"}, {"class", "number"}}), column.name);
-  };
-  const auto row = [&](const ScenarioFigures& one) {
+  std::vector<Columns> head{text_columns({"Scenario", "Verdict"})};
+  for (const KeyFigure& column : columns) head.push_back(term_columns({column.name}));
+  const Element div(html, "div", {{"id", "key-figures"}});
+  PageTable table(html, {"Table of key figures", "Key figures of each scenario, worst first"}, head);
+  for (size_t i = 0; i < all.size(); ++i) {
+    const ScenarioFigures& one = all[i];
+    const Element tr(html, "tr",
+                     i < kKeyRowsOnPaper ? Html::Attributes{} : Html::Attributes{{"class", "not-on-paper"}});
     html.in("th", {{"scope", "row"}}, [&] {
       html.text(distinct_name(suite, one.scenario->name, one.scenario->path));
       if (!one.scenario->summary.empty()) html.element("span", {{"class", "summary"}}, one.scenario->summary);
     });
     html.in("td", {}, [&] { write_key_badge(html, one); });
     for (const KeyFigure& column : columns) write_key_cell(html, one.find(column.key));
-  };
-  html.in("div", {{"id", "key-figures"}}, [&] {
-    write_table(html, "Table of key figures", "Key figures of each scenario, worst first", head, [&] {
-      for (size_t i = 0; i < all.size(); ++i)
-        html.in("tr", i < kKeyRowsOnPaper ? Html::Attributes{} : Html::Attributes{{"class", "not-on-paper"}},
-                [&] { row(all[i]); });
-    });
-    write_rest_of_paper(html, std::min(all.size(), kKeyRowsOnPaper), all.size());
-  });
+  }
+  table.close();
+  write_rest_of_paper(html, std::min(all.size(), kKeyRowsOnPaper), all.size());
 }
 
 }  // namespace wavetank::reports

@@ -66,28 +66,25 @@ void write_lag_chart(Html& html, const VariantTable& table) {
   if (end <= 0 || top <= 0) return;
   const plot::Scale x(0, end, false);
   const plot::Scale y(0, top * 1.05, false);
-  html.in("section", {{"id", "lag"}, {"aria-labelledby", "lag-title"}}, [&] {
-    write_heading(html, "lag", "Lag over time",
-                  "The age of the oldest result that is due and not yet readable, in one run of each variant.");
-    html.in("svg", {{"class", "curve"}, {"role", "img"}, {"aria-label", "Lag over time. The legend has each peak."}},
-            [&] {
-              plot::write_time_axes(html, x, y, true);
-              write_lag_lines(html, table, x, y);
-              write_lag_marks(html, table, x, y);
-            });
-    html.in("ul", {{"class", "legend marks"}}, [&] {
-      for (size_t i = 0; i < table.variants.size(); ++i)
-        if (const Variant& variant = table.variants[i]; !variant.lag.empty())
-          html.in("li", {}, [&] {
-            html.in("svg", {{"width", "30"}, {"height", "10"}, {"aria-hidden", "true"}},
-                    [&] { html.in("polyline", lag_line(i, "0,5 30,5"), [] {}); });
-            const double peak = lag_seconds(std::ranges::max(variant.lag, {}, &Details::Point::value));
-            html.text(fmt::format("{}: {} (seed {}, peak {}{})", variant.name, fmt::join(variant.varied, ", "),
-                                  variant.lag_seed, figure_value_text(peak, VariantFigure::Unit::kSeconds),
-                                  is_marked(variant, FigureGroup::kFailure) ? "*" : ""));
-          });
-    });
+  const PageSection section(
+      html, "lag", "Lag over time",
+      "The age of the oldest result that is due and not yet readable, in one run of each variant.");
+  html.in("svg", drawing("curve", "Lag over time. The legend has each peak."), [&] {
+    plot::write_time_axes(html, x, y, true);
+    write_lag_lines(html, table, x, y);
+    write_lag_marks(html, table, x, y);
   });
+  const Element ul(html, "ul", {{"class", "legend marks"}});
+  for (size_t i = 0; i < table.variants.size(); ++i)
+    if (const Variant& variant = table.variants[i]; !variant.lag.empty()) {
+      const Element li(html, "li");
+      html.in("svg", {{"width", "30"}, {"height", "10"}, {"aria-hidden", "true"}},
+              [&] { html.in("polyline", lag_line(i, "0,5 30,5"), [] {}); });
+      const double peak = lag_seconds(std::ranges::max(variant.lag, {}, &Details::Point::value));
+      html.text(fmt::format("{}: {} (seed {}, peak {}{})", variant.name, fmt::join(variant.varied, ", "),
+                            variant.lag_seed, figure_value_text(peak, VariantFigure::Unit::kSeconds),
+                            is_marked(variant, FigureGroup::kFailure) ? "*" : ""));
+    }
 }
 
 }  // namespace wavetank::reports

@@ -57,16 +57,14 @@ class Axis {
   /// `spoken` is what it says to those who do not see it; "" : nothing.
   template <class Body>
   void lane(std::string_view label, const std::string& spoken, Body&& body, const char* kind = "") {
-    html_.in("div", {{"class", fmt::format("lane {}", kind)}}, [&] {
-      html_.element("span", {{"class", "label"}}, label);
-      const Html::Attributes named =
-          spoken.empty() ? Html::Attributes{{"class", "strip"}, {"aria-hidden", "true"}}
-                         : Html::Attributes{{"class", "strip"}, {"role", "img"}, {"aria-label", spoken}};
-      html_.in("svg", named, [&] {
-        // What page.js widens to zoom in: places within it are shares of its width.
-        html_.in("svg", {{"class", "zoom"}, {"x", "0"}, {"width", "100%"}, {"height", "100%"}}, body);
-      });
-    });
+    const Element div(html_, "div", {{"class", fmt::format("lane {}", kind)}});
+    html_.element("span", {{"class", "label"}}, label);
+    const Html::Attributes named = spoken.empty()
+                                       ? Html::Attributes{{"class", "strip"}, {"aria-hidden", "true"}}
+                                       : Html::Attributes{{"class", "strip"}, {"role", "img"}, {"aria-label", spoken}};
+    const Element svg(html_, "svg", named);
+    // What page.js widens to zoom in: places within it are shares of its width.
+    html_.in("svg", {{"class", "zoom"}, {"x", "0"}, {"width", "100%"}, {"height", "100%"}}, body);
   }
   void box(Time from, Time to, const std::string& style, const std::string& hint) {
     html_.in("rect", {{"class", style}, {"x", at(from)}, {"width", width(from, to)}, {"y", "3"}, {"height", "16"}},
@@ -139,29 +137,27 @@ void write_marks(Html& html, Axis& axis, const RunResult& run) {
   const std::vector<CheckpointRow>& rows = run.chronicle.checkpoints;
   if (rows.empty()) return;
   const auto completed = std::ranges::count(rows, CheckpointStatus::kCompleted, &CheckpointRow::status);
-  axis.lane("checkpoints",
-            fmt::format("{} checkpoints, {} of them completed; the table below lists them", rows.size(), completed),
-            [&] {
-              for (const CheckpointRow& row : rows) {
-                const bool good = row.status == CheckpointStatus::kCompleted;
-                const std::string hint =
-                    fmt::format("checkpoint {}, {}, {}: {}", checkpoint_name(row), clock_text(row.triggered),
-                                for_people(row.duration), good ? "completed" : row.cause);
-                const Time end = row.triggered + row.duration;
-                html.in("g", {{"class", good ? "mark-good" : "mark-bad"}}, [&] {
-                  html.element("title", hint);
-                  html.empty("rect", {{"x", axis.at(row.triggered)},
-                                      {"width", axis.width(row.triggered, end)},
-                                      {"y", "9"},
-                                      {"height", "4"}});
-                  // Completed: a full circle; aborted: a bar across.
-                  if (good)
-                    html.empty("circle", {{"cx", axis.at(end)}, {"cy", "11"}, {"r", "3.5"}});
-                  else
-                    html.empty("line", {{"x1", axis.at(end)}, {"x2", axis.at(end)}, {"y1", "3"}, {"y2", "19"}});
-                });
-              }
-            });
+  axis.lane(
+      "checkpoints",
+      fmt::format("{} checkpoints, {} of them completed; the table below lists them", rows.size(), completed), [&] {
+        for (const CheckpointRow& row : rows) {
+          const bool good = row.status == CheckpointStatus::kCompleted;
+          const std::string hint =
+              fmt::format("checkpoint {}, {}, {}: {}", checkpoint_name(row), clock_text(row.triggered),
+                          for_people(row.duration), good ? "completed" : row.cause);
+          const Time end = row.triggered + row.duration;
+          const Element g(html, "g", {{"class", good ? "mark-good" : "mark-bad"}});
+          html.element("title", hint);
+          html.empty(
+              "rect",
+              {{"x", axis.at(row.triggered)}, {"width", axis.width(row.triggered, end)}, {"y", "9"}, {"height", "4"}});
+          // Completed: a full circle; aborted: a bar across.
+          if (good)
+            html.empty("circle", {{"cx", axis.at(end)}, {"cy", "11"}, {"r", "3.5"}});
+          else
+            html.empty("line", {{"x1", axis.at(end)}, {"x2", axis.at(end)}, {"y1", "3"}, {"y2", "19"}});
+        }
+      });
 }
 
 /// The system's own lanes. A span that is wide enough shows its label.
@@ -237,52 +233,37 @@ void write_axis(Html& html, Axis& axis, const RunResult& run) {
 }
 
 void write_legend(Html& html) {
-  html.in("ul", {{"class", "legend"}, {"aria-label", "Node states"}}, [&] {
-    for (const NodeCondition condition :
-         {NodeCondition::kUp, NodeCondition::kDown, NodeCondition::kPaused, NodeCondition::kPartitioned,
-          NodeCondition::kRestoring, NodeCondition::kCatchingUp}) {
-      const Look look = look_of(condition);
-      html.in("li", {}, [&] {
-        html.in("svg", {{"class", "swatch"}, {"aria-hidden", "true"}}, [&] {
-          html.empty("rect",
-                     {{"class", fmt::format("node {}", look.style)}, {"width", "100%"}, {"y", "3"}, {"height", "16"}});
-        });
-        html.text(look.name);
-      });
-    }
-  });
+  const Element ul(html, "ul", {{"class", "legend"}, {"aria-label", "Node states"}});
+  for (const NodeCondition condition :
+       {NodeCondition::kUp, NodeCondition::kDown, NodeCondition::kPaused, NodeCondition::kPartitioned,
+        NodeCondition::kRestoring, NodeCondition::kCatchingUp}) {
+    const Look look = look_of(condition);
+    const Element li(html, "li");
+    html.in("svg", {{"class", "swatch"}, {"aria-hidden", "true"}}, [&] {
+      html.empty("rect",
+                 {{"class", fmt::format("node {}", look.style)}, {"width", "100%"}, {"y", "3"}, {"height", "16"}});
+    });
+    html.text(look.name);
+  }
 }
 
 void write_lane_table(Html& html, const RunResult& run) {
-  const auto is_up = [](const LaneSpan& span) { return span.condition == NodeCondition::kUp; };
-  if (std::ranges::all_of(run.chronicle.lanes,
-                          [&](const NodeLane& lane) { return std::ranges::all_of(lane.spans, is_up); })) {
-    html.element("p", {{"class", "quiet"}}, "All nodes were up for the whole run.");
+  if (std::ranges::all_of(run.chronicle.lanes, quiet)) {
+    write_note(html, "All nodes were up for the whole run.");
     return;
   }
-  html.in("details", {{"class", "alternative"}}, [&] {
-    html.element("summary", "Node state data");
-    html.in("table", {}, [&] {
-      html.element("caption", "Periods in which a node was not running normally");
-      html.in("thead", {}, [&] {
-        html.in("tr", {}, [&] {
-          for (const char* name : {"Node", "State", "From", "To"}) html.element("th", {{"scope", "col"}}, name);
-        });
-      });
-      html.in("tbody", {}, [&] {
-        for (const NodeLane& lane : run.chronicle.lanes)
-          for (const LaneSpan& span : lane.spans) {
-            if (is_up(span)) continue;
-            html.in("tr", {}, [&] {
-              html.element("th", {{"scope", "row"}}, lane.node);
-              html.element("td", look_of(span.condition).name);
-              html.element("td", {{"class", "number"}}, clock_text(span.from));
-              html.element("td", {{"class", "number"}}, clock_text(span.to));
-            });
-          }
-      });
-    });
-  });
+  const Disclosure details(html, "Node state data");
+  const PageTable table(html, {.caption = "Periods in which a node was not running normally", .show_caption = true},
+                        {text_columns({"Node", "State", "From", "To"})});
+  for (const NodeLane& lane : run.chronicle.lanes)
+    for (const LaneSpan& span : lane.spans) {
+      if (span.condition == NodeCondition::kUp) continue;
+      const Element tr(html, "tr");
+      html.element("th", {{"scope", "row"}}, lane.node);
+      html.element("td", look_of(span.condition).name);
+      write_number(html, clock_text(span.from));
+      write_number(html, clock_text(span.to));
+    }
 }
 
 }  // namespace
@@ -307,8 +288,7 @@ void write_lanes(Html& html, const RunResult& run) {
       write_node(axis, lane);
     }
     write_axis(html, axis, run);
-    if (left_out > 0)
-      html.element("p", {{"class", "quiet"}}, fmt::format("{} not shown", counted(left_out, "more node")));
+    if (left_out > 0) write_note(html, fmt::format("{} not shown", counted(left_out, "more node")));
   });
   write_legend(html);
   write_lane_table(html, run);

@@ -62,15 +62,13 @@ Depth depth_of(const Contents& page) {
 
 void write_depths(Html& html, const Depth& depth) {
   if (depth.html.size() == 0) return;
-  html.in("section", {{"id", "depth"}, {"aria-labelledby", "depth-title"}}, [&] {
-    write_heading(html, "depth", "Run details",
-                  "The first failing run of each scenario, followed by passing runs in order of recovery time.");
-    html.append(depth.html);
-    if (depth.left_out > 0)
-      html.element("p", {{"class", "quiet"}},
-                   fmt::format("{} omitted to keep this page small. To see one, use {} run SCENARIO --html FILE.",
-                               counted(depth.left_out, "more run"), program_command()));
-  });
+  const PageSection section(
+      html, "depth", "Run details",
+      "The first failing run of each scenario, followed by passing runs in order of recovery time.");
+  html.append(depth.html);
+  if (depth.left_out > 0)
+    write_note(html, fmt::format("{} omitted to keep this page small. To see one, use {} run SCENARIO --html FILE.",
+                                 counted(depth.left_out, "more run"), program_command()));
 }
 
 /// A document around `main`, which writes what it says; `data` is for the charts.
@@ -112,35 +110,11 @@ std::string document(const std::string& title, const std::string& data, Main&& m
 
 }  // namespace
 
-Html::Attributes explained(std::string_view text, Html::Attributes attributes) {
-  if (const Word* const word = find_word(text)) {
-    attributes.push_back({"title", std::string(word->meaning)});
-    attributes.push_back({"data-word", std::string(word->name())});
-  }
-  return attributes;
-}
-
-void write_heading(Html& html, const std::string& id, std::string_view title, std::string_view lead) {
-  html.element("h2", {{"id", id + "-title"}}, title);
-  if (!lead.empty()) html.element("p", {{"class", "lead"}}, lead);
-}
-
 void write_rest_of_paper(Html& html, size_t on_paper, size_t all) {
   if (on_paper < all)
     html.element(
         "p", {{"class", "only-on-paper quiet"}},
         fmt::format("Showing {} of {}. The HTML report lists all of them.", on_paper, counted(all, "scenario")));
-}
-
-void write_table(Html& html, const std::string& label, const std::string& caption, const std::function<void()>& head,
-                 const std::function<void()>& body) {
-  html.in("div", {{"class", "scroll"}, {"tabindex", "0"}, {"role", "region"}, {"aria-label", label}}, [&] {
-    html.in("table", {}, [&] {
-      html.element("caption", {{"class", "hidden"}}, caption);
-      html.in("thead", {}, [&] { html.in("tr", {}, head); });
-      html.in("tbody", {}, body);
-    });
-  });
 }
 
 std::string title_of(const scenarios::SuiteResult& suite) {
@@ -155,13 +129,6 @@ std::string clock_text(Time time) {
 }
 
 std::string size_text(uint64_t bytes) { return resource_text(static_cast<double>(bytes), "bytes"); }
-
-void write_copyable(Html& html, const std::string& text) {
-  html.in("div", {{"class", "command"}}, [&] {
-    html.element("code", text);
-    html.element("button", {{"type", "button"}, {"class", "copy"}, {"hidden", ""}}, "Copy");
-  });
-}
 
 std::string html_page(const Contents& page) {
   if (page.verification != nullptr)

@@ -9,10 +9,8 @@ namespace wavetank::reports {
 namespace {
 
 void write_process_log(Html& html, const std::string& title, const std::string& text) {
-  html.in("details", {{"class", "alternative"}}, [&] {
-    html.element("summary", title);
-    html.element("pre", {{"tabindex", "0"}}, text);
-  });
+  const Disclosure details(html, title);
+  html.element("pre", {{"tabindex", "0"}}, text);
 }
 
 }  // namespace
@@ -23,15 +21,12 @@ void write_predictions(Html& html, const scenarios::SuiteResult& suite) {
     if (!run.real || !run.real->prediction) continue;
     if (suite.runs.size() > 1) tables.element("h3", run_name(run));
     write_rows(tables, prediction_table(run), run);
-    for (const std::string& reason : run.real->prediction->reasons)
-      tables.element("p", {{"class", "quiet"}}, "In the simulation: " + reason);
+    for (const std::string& reason : run.real->prediction->reasons) write_note(tables, "In the simulation: " + reason);
   }
   if (tables.size() == 0) return;
-  html.in("section", {{"id", "prediction"}, {"aria-labelledby", "prediction-title"}}, [&] {
-    write_heading(html, "prediction", "Prediction beside measurement",
-                  "The same scenario and seed in the simulator. Only the measurement decides the verdict.");
-    html.append(tables);
-  });
+  const PageSection section(html, "prediction", "Prediction beside measurement",
+                            "The same scenario and seed in the simulator. Only the measurement decides the verdict.");
+  html.append(tables);
 }
 
 void write_process_logs(Html& html, const scenarios::RunResult& run) {
@@ -41,7 +36,7 @@ void write_process_logs(Html& html, const scenarios::RunResult& run) {
   for (const auto& [label, fact] : real_run_facts(*run.real)) facts.rows.push_back({label, fact});
   write_rows(html, facts, run);
   html.element("h4", "Logs");
-  html.element("p", {{"class", "quiet"}}, "Times are those of the timeline, and negative before the input begins.");
+  write_note(html, "Times are those of the timeline, and negative before the input begins.");
   write_process_log(html, "Faults and processes", fmt::format("{}", fmt::join(run.timeline, "\n")));
   for (const scenarios::ProcessLog& log : run.real->logs) {
     std::string text;

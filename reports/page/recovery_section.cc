@@ -108,136 +108,109 @@ std::vector<size_t> counts_of(const Recoveries& all, const Frame& frame) {
 void write_histogram(Html& html, const Recoveries& all, const Frame& frame) {
   const std::vector<size_t> counts = counts_of(all, frame);
   const auto most = static_cast<double>(*std::ranges::max_element(counts));
-  html.in("svg",
-          {{"class", "histogram"},
-           {"role", "img"},
-           {"aria-label", "Histogram of recovery times; the table below has the data"}},
-          [&] {
-            for (size_t bin = 0; bin < counts.size(); ++bin) {
-              if (counts[bin] == 0) continue;
-              const double height = static_cast<double>(counts[bin]) / most;
-              const double from = frame.width * static_cast<double>(bin);
-              html.in("rect",
-                      {{"class", "column"},
-                       {"x", percent(from, frame.most())},
-                       {"width", percent(frame.width * 0.94, frame.most())},
-                       {"y", percent(1 - height * 0.86, 1)},
-                       {"height", percent(height * 0.86, 1)}},
-                      [&] {
-                        html.element("title", fmt::format("{} to {}: {}", seconds_text(from),
-                                                          seconds_text(from + frame.width), counts[bin]));
-                      });
-              if (counts.size() <= 30)
-                html.element("text",
-                             {{"class", "count"},
-                              {"x", percent(from + frame.width * 0.47, frame.most())},
-                              {"y", percent(1 - height * 0.86, 1)},
-                              {"dy", "-3"},
-                              {"text-anchor", "middle"}},
-                             std::to_string(counts[bin]));
-            }
-            write_limit(html, all, frame, true);
-          });
+  const Element svg(html, "svg", drawing("histogram", "Histogram of recovery times; the table below has the data"));
+  for (size_t bin = 0; bin < counts.size(); ++bin) {
+    if (counts[bin] == 0) continue;
+    const double height = static_cast<double>(counts[bin]) / most;
+    const double from = frame.width * static_cast<double>(bin);
+    html.in("rect",
+            {{"class", "column"},
+             {"x", percent(from, frame.most())},
+             {"width", percent(frame.width * 0.94, frame.most())},
+             {"y", percent(1 - height * 0.86, 1)},
+             {"height", percent(height * 0.86, 1)}},
+            [&] {
+              html.element("title", fmt::format("{} to {}: {}", seconds_text(from), seconds_text(from + frame.width),
+                                                counts[bin]));
+            });
+    if (counts.size() <= 30)
+      html.element("text",
+                   {{"class", "count"},
+                    {"x", percent(from + frame.width * 0.47, frame.most())},
+                    {"y", percent(1 - height * 0.86, 1)},
+                    {"dy", "-3"},
+                    {"text-anchor", "middle"}},
+                   std::to_string(counts[bin]));
+  }
+  write_limit(html, all, frame, true);
 }
 
 void write_distribution(Html& html, const Recoveries& all, const Frame& frame) {
   const auto count = static_cast<double>(all.seconds.size());
-  html.in(
-      "svg",
-      {{"class", "distribution"},
-       {"role", "img"},
-       {"aria-label", "Cumulative distribution of recovery times; the table below has the data"}},
-      [&] {
-        for (const int share : {0, 50, 90, 100}) {
-          const std::string y = percent(100 - share, 100);
-          html.empty("line", {{"class", "grid"}, {"x1", "0"}, {"x2", "100%"}, {"y1", y}, {"y2", y}});
-          if (share == 50 || share == 90)
-            html.element("text", {{"class", "share"}, {"x", "2"}, {"y", y}, {"dy", "-3"}}, fmt::format("{} %", share));
-        }
-        double x = 0;
-        double y = 0;
-        const auto line = [&](double x1, double y1, double x2, double y2) {
-          html.empty("line", {{"class", "step"},
-                              {"x1", percent(x1, frame.most())},
-                              {"y1", percent(1 - y1, 1)},
-                              {"x2", percent(x2, frame.most())},
-                              {"y2", percent(1 - y2, 1)}});
-        };
-        // Several hundred steps are a curve; more would only be bytes.
-        const size_t stride = all.seconds.size() / 300 + 1;
-        for (size_t i = stride - 1; i < all.seconds.size(); i += stride) {
-          line(x, y, all.seconds[i], y);
-          const double next = static_cast<double>(i + 1) / count;
-          line(all.seconds[i], y, all.seconds[i], next);
-          x = all.seconds[i];
-          y = next;
-        }
-        line(x, y, frame.most(), y);
-        write_limit(html, all, frame, false);
-      });
+  const Element svg(html, "svg",
+                    drawing("distribution", "Cumulative distribution of recovery times; the table below has the data"));
+  for (const int share : {0, 50, 90, 100}) {
+    const std::string y = percent(100 - share, 100);
+    html.empty("line", {{"class", "grid"}, {"x1", "0"}, {"x2", "100%"}, {"y1", y}, {"y2", y}});
+    if (share == 50 || share == 90)
+      html.element("text", {{"class", "share"}, {"x", "2"}, {"y", y}, {"dy", "-3"}}, fmt::format("{} %", share));
+  }
+  double x = 0;
+  double y = 0;
+  const auto line = [&](double x1, double y1, double x2, double y2) {
+    html.empty("line", {{"class", "step"},
+                        {"x1", percent(x1, frame.most())},
+                        {"y1", percent(1 - y1, 1)},
+                        {"x2", percent(x2, frame.most())},
+                        {"y2", percent(1 - y2, 1)}});
+  };
+  // Several hundred steps are a curve; more would only be bytes.
+  const size_t stride = all.seconds.size() / 300 + 1;
+  for (size_t i = stride - 1; i < all.seconds.size(); i += stride) {
+    line(x, y, all.seconds[i], y);
+    const double next = static_cast<double>(i + 1) / count;
+    line(all.seconds[i], y, all.seconds[i], next);
+    x = all.seconds[i];
+    y = next;
+  }
+  line(x, y, frame.most(), y);
+  write_limit(html, all, frame, false);
 }
 
 void write_scale(Html& html, const Frame& frame) {
-  html.in("svg", {{"class", "scale"}, {"aria-hidden", "true"}}, [&] {
-    const size_t step = std::max<size_t>((frame.bins + 5) / 6, 1);
-    for (size_t bin = 0; bin <= frame.bins; bin += step) {
-      const double at = frame.width * static_cast<double>(bin);
-      const char* anchor = bin == 0 ? "start" : at > 0.97 * frame.most() ? "end" : "middle";
-      html.element("text", {{"x", percent(at, frame.most())}, {"y", "14"}, {"text-anchor", anchor}},
-                   bin == 0 ? "0" : seconds_text(at));
-    }
-  });
+  const Element svg(html, "svg", {{"class", "scale"}, {"aria-hidden", "true"}});
+  const size_t step = std::max<size_t>((frame.bins + 5) / 6, 1);
+  for (size_t bin = 0; bin <= frame.bins; bin += step) {
+    const double at = frame.width * static_cast<double>(bin);
+    const char* anchor = bin == 0 ? "start" : at > 0.97 * frame.most() ? "end" : "middle";
+    html.element("text", {{"x", percent(at, frame.most())}, {"y", "14"}, {"text-anchor", anchor}},
+                 bin == 0 ? "0" : seconds_text(at));
+  }
 }
 
 void write_figure(Html& html, const Recoveries& all) {
   const Frame frame = frame_of(all);
-  html.in("figure", {{"class", "recoveries"}}, [&] {
-    html.in("figcaption", {}, [&] {
-      html.element("strong", all.title);
-      html.element(
-          "span", {{"class", "quiet"}},
-          fmt::format(
-              "{}{}; median {}, {}max {}{}.",
-              all.seconds.size() == 1 ? "1 recovery" : fmt::format("{} recoveries", grouped(all.seconds.size())),
-              all.censored > 0 ? fmt::format(" ({} unfinished)", all.censored) : "", all.quantile(50),
-              scenarios::is_maximum(90, all.seconds.size()) ? "" : fmt::format("p90 {}, ", all.quantile(90)),
-              all.censored > 0 ? "> " : "", for_people(std::ranges::max(all.ordered))));
-    });
-    html.element("p", {{"class", "axis-name"}}, "Number of recoveries by duration");
-    write_histogram(html, all, frame);
-    html.element("p", {{"class", "axis-name"}}, "Cumulative share of recoveries");
-    write_distribution(html, all, frame);
-    write_scale(html, frame);
-    html.in("details", {{"class", "alternative"}}, [&] {
-      html.element("summary", "Histogram data");
-      html.in("table", {}, [&] {
-        html.element("caption", "Recoveries by duration");
-        html.in("thead", {}, [&] {
-          html.in("tr", {}, [&] {
-            for (const char* name : {"From", "To", "Recoveries", "Cumulative share"})
-              html.element("th", {{"scope", "col"}, {"class", "number"}}, name);
-          });
-        });
-        html.in("tbody", {}, [&] {
-          size_t sum = 0;
-          const std::vector<size_t> counts = counts_of(all, frame);
-          for (size_t bin = 0; bin < counts.size(); ++bin) {
-            if (counts[bin] == 0) continue;
-            sum += counts[bin];
-            html.in("tr", {}, [&] {
-              html.element("th", {{"scope", "row"}, {"class", "number"}},
-                           seconds_text(frame.width * static_cast<double>(bin)));
-              html.element("td", {{"class", "number"}}, seconds_text(frame.width * static_cast<double>(bin + 1)));
-              html.element("td", {{"class", "number"}}, std::to_string(counts[bin]));
-              html.element(
-                  "td", {{"class", "number"}},
-                  fmt::format("{:.1f} %", 100.0 * static_cast<double>(sum) / static_cast<double>(all.seconds.size())));
-            });
-          }
-        });
-      });
-    });
+  const Element figure(html, "figure", {{"class", "recoveries"}});
+  html.in("figcaption", {}, [&] {
+    html.element("strong", all.title);
+    html.element(
+        "span", {{"class", "quiet"}},
+        fmt::format("{}{}; median {}, {}max {}{}.",
+                    all.seconds.size() == 1 ? "1 recovery" : fmt::format("{} recoveries", grouped(all.seconds.size())),
+                    all.censored > 0 ? fmt::format(" ({} unfinished)", all.censored) : "", all.quantile(50),
+                    scenarios::is_maximum(90, all.seconds.size()) ? "" : fmt::format("p90 {}, ", all.quantile(90)),
+                    all.censored > 0 ? "> " : "", for_people(std::ranges::max(all.ordered))));
   });
+  html.element("p", {{"class", "axis-name"}}, "Number of recoveries by duration");
+  write_histogram(html, all, frame);
+  html.element("p", {{"class", "axis-name"}}, "Cumulative share of recoveries");
+  write_distribution(html, all, frame);
+  write_scale(html, frame);
+  const Disclosure details(html, "Histogram data");
+  const PageTable table(html, {.caption = "Recoveries by duration", .show_caption = true},
+                        {number_columns({"From", "To", "Recoveries", "Cumulative share"})});
+  size_t sum = 0;
+  const std::vector<size_t> counts = counts_of(all, frame);
+  for (size_t bin = 0; bin < counts.size(); ++bin) {
+    if (counts[bin] == 0) continue;
+    sum += counts[bin];
+    const Element tr(html, "tr");
+    html.element("th", {{"scope", "row"}, {"class", "number"}}, seconds_text(frame.width * static_cast<double>(bin)));
+    write_number(html, seconds_text(frame.width * static_cast<double>(bin + 1)));
+    write_number(html, std::to_string(counts[bin]));
+    write_number(html,
+                 fmt::format("{:.1f} %", 100.0 * static_cast<double>(sum) / static_cast<double>(all.seconds.size())));
+  }
 }
 
 }  // namespace
@@ -254,11 +227,9 @@ void write_recovery(Html& html, const Contents& page) {
                                            : 0;
     return std::pair(share, s->recovery.episodes);
   });
-  html.in("section", {{"id", "recovery"}, {"aria-labelledby", "recovery-title"}}, [&] {
-    write_heading(html, "recovery", "Distribution of recovery times", "");
-    if (page.suite.scenarios.size() > 1) write_figure(html, recoveries_of(page.suite, nullptr));
-    write_figure(html, recoveries_of(page.suite, *most));
-  });
+  const PageSection section(html, "recovery", "Distribution of recovery times");
+  if (page.suite.scenarios.size() > 1) write_figure(html, recoveries_of(page.suite, nullptr));
+  write_figure(html, recoveries_of(page.suite, *most));
 }
 
 }  // namespace wavetank::reports

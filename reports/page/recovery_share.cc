@@ -21,15 +21,14 @@ void write_parts(Html& html, const std::vector<RecoveryPart>& parts, Duration lo
       before += part.length;
     }
   });
-  html.in("ul", {{"class", "phases"}}, [&] {
-    for (const RecoveryPart& part : parts)
-      html.in("li", explained(part.name), [&] {
-        html.in("svg", {{"class", "swatch"}, {"aria-hidden", "true"}}, [&] {
-          html.empty("rect", {{"class", std::string(part.style)}, {"width", "12"}, {"height", "12"}, {"y", "2"}});
-        });
-        html.text(fmt::format("{} {}", part.name, figure(part.length)));
-      });
-  });
+  const Element ul(html, "ul", {{"class", "phases"}});
+  for (const RecoveryPart& part : parts) {
+    const Element li(html, "li", explained(part.name));
+    html.in("svg", {{"class", "swatch"}, {"aria-hidden", "true"}}, [&] {
+      html.empty("rect", {{"class", std::string(part.style)}, {"width", "12"}, {"height", "12"}, {"y", "2"}});
+    });
+    html.text(fmt::format("{} {}", part.name, figure(part.length)));
+  }
 }
 
 }  // namespace wavetank::reports

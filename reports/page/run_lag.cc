@@ -82,12 +82,11 @@ class RunLagChart {
   bool is_empty() const { return peak_.value <= 0 || curve_.points.back().at <= Time{}; }
 
   void write(Html& html) const {
-    html.in("svg", {{"class", "curve"}, {"role", "img"}, {"aria-label", "Lag over time, with a " + peak_text()}}, [&] {
-      write_faults(html);
-      plot::write_time_axes(html, x_, y_, curve_.timed);
-      write_curve(html);
-      write_limits(html);
-    });
+    const Element svg(html, "svg", drawing("curve", "Lag over time, with a " + peak_text()));
+    write_faults(html);
+    plot::write_time_axes(html, x_, y_, curve_.timed);
+    write_curve(html);
+    write_limits(html);
   }
 
  private:
@@ -161,10 +160,9 @@ class RunLagChart {
 void write_lag_legend(Html& html, const LagCurve& curve) {
   const RunResult& run = *curve.run;
   const auto entry = [&](const char* style, const char* name) {
-    html.in("span", {{"class", "key"}}, [&] {
-      html.element("span", {{"class", style}, {"aria-hidden", "true"}}, "");
-      html.text(name);
-    });
+    const Element span(html, "span", {{"class", "key"}});
+    html.element("span", {{"class", style}, {"aria-hidden", "true"}}, "");
+    html.text(name);
   };
   if (std::ranges::any_of(run.ledger, [](const auto& fault) { return fault.touched > 0; })) entry("key-fault", "fault");
   if (run.episodes.empty()) return;
@@ -190,16 +188,14 @@ void write_run_lag(Html& html, const scenarios::SuiteResult& suite, const Scenar
   if (!curve) return;
   const RunLagChart chart(*curve, *scenario.scenario);
   if (chart.is_empty()) return;
-  html.in("div", {{"class", "panel run-lag"}}, [&] {
-    html.element("h2", name_scenario ? "Lag over time in " + scenario.scenario->name : "Lag over time");
-    html.in("p", {{"class", "axis-name"}}, [&] {
-      html.element("span",
-                   curve->meaning + (scenario.runs.size() > 1 ? fmt::format(", seed {}", curve->run->seed) : ""));
-      write_lag_legend(html, *curve);
-    });
-    chart.write(html);
-    write_slowest_phases(html, *curve->run);
+  const Element div(html, "div", {{"class", "panel run-lag"}});
+  html.element("h2", name_scenario ? "Lag over time in " + scenario.scenario->name : "Lag over time");
+  html.in("p", {{"class", "axis-name"}}, [&] {
+    html.element("span", curve->meaning + (scenario.runs.size() > 1 ? fmt::format(", seed {}", curve->run->seed) : ""));
+    write_lag_legend(html, *curve);
   });
+  chart.write(html);
+  write_slowest_phases(html, *curve->run);
 }
 
 }  // namespace wavetank::reports

@@ -55,26 +55,25 @@ std::string seeds_text(const ScenarioResult& scenario) {
 }
 
 void write_row(Html& html, const ScenarioResult& scenario) {
-  html.in("tr", {}, [&] {
-    html.in("th", {{"scope", "row"}, {"data-value", scenario.name}}, [&] {
-      html.text(scenario.name);
-      if (!scenario.failing_seeds.empty())
-        html.element("span", {{"class", "summary bad"}}, "failing seeds: " + seeds_text(scenario));
-    });
-    html.in("td", {{"data-value", std::to_string(static_cast<int>(scenario.conclusion))}},
-            [&] { write_conclusion(html, scenario.conclusion); });
-    figure(html, grouped(scenario.runs), static_cast<int64_t>(scenario.runs));
-    figure(html, grouped(scenario.failing), static_cast<int64_t>(scenario.failing), scenario.failing > 0 ? "bad" : "");
-    quantile_figure(html, scenario, 50);
-    quantile_figure(html, scenario, 99);
-    const bool over = scenario.recovery_limit && scenario.recovery.max > *scenario.recovery_limit;
-    if (scenario.recovery.episodes > 0)
-      figure(html, longest_of(scenario.recovery), scenario.recovery.max.ns, over ? "bad" : "");
-    else
-      figure(html, "–", -1);
-    figure(html, scenario.recovery_limit ? for_people(*scenario.recovery_limit) : "–",
-           scenario.recovery_limit ? scenario.recovery_limit->ns : -1);
+  const Element tr(html, "tr");
+  html.in("th", {{"scope", "row"}, {"data-value", scenario.name}}, [&] {
+    html.text(scenario.name);
+    if (!scenario.failing_seeds.empty())
+      html.element("span", {{"class", "summary bad"}}, "failing seeds: " + seeds_text(scenario));
   });
+  html.in("td", {{"data-value", std::to_string(static_cast<int>(scenario.conclusion))}},
+          [&] { write_conclusion(html, scenario.conclusion); });
+  figure(html, grouped(scenario.runs), static_cast<int64_t>(scenario.runs));
+  figure(html, grouped(scenario.failing), static_cast<int64_t>(scenario.failing), scenario.failing > 0 ? "bad" : "");
+  quantile_figure(html, scenario, 50);
+  quantile_figure(html, scenario, 99);
+  const bool over = scenario.recovery_limit && scenario.recovery.max > *scenario.recovery_limit;
+  if (scenario.recovery.episodes > 0)
+    figure(html, longest_of(scenario.recovery), scenario.recovery.max.ns, over ? "bad" : "");
+  else
+    figure(html, "–", -1);
+  figure(html, scenario.recovery_limit ? for_people(*scenario.recovery_limit) : "–",
+         scenario.recovery_limit ? scenario.recovery_limit->ns : -1);
 }
 
 }  // namespace
@@ -86,31 +85,17 @@ void write_conclusion(Html& html, ScenarioResult::Conclusion conclusion) {
 
 void write_scenarios(Html& html, const Contents& page) {
   if (page.suite.runs.size() < 2) return;
-  html.in("section", {{"id", "scenarios"}, {"aria-labelledby", "scenarios-title"}}, [&] {
-    write_heading(
-        html, "scenarios", "Recovery time over seeds",
-        fmt::format("Each seed is one run. Recovery time runs from a fault's first effect until {}. A p99 "
-                    "needs at least 100 recoveries.",
-                    !has_real_runs(page.suite) && processes_records(page.suite) ? "the output is on time again"
-                                                                                : "the system has recovered"));
-    html.in("div", {{"class", "scroll"}, {"tabindex", "0"}, {"role", "region"}, {"aria-label", "Table of scenarios"}},
-            [&] {
-              html.in("table", {{"class", "sortable"}}, [&] {
-                html.element("caption", {{"class", "hidden"}}, "Scenarios, their verdicts and recovery times");
-                html.in("thead", {}, [&] {
-                  html.in("tr", {}, [&] {
-                    for (const char* name : {"Scenario", "Verdict"}) html.element("th", {{"scope", "col"}}, name);
-                    for (const char* name : {"Seeds", "Failing", "p50", "p99", "Max", "Limit"})
-                      html.element("th", explained(name, {{"scope", "col"}, {"class", "number"}}), name);
-                  });
-                });
-                html.in("tbody", {}, [&] {
-                  for (const ScenarioFigures& one : worst_first(page.suite, page.comparison))
-                    write_row(html, *one.scenario);
-                });
-              });
-            });
-  });
+  const PageSection section(
+      html, "scenarios", "Recovery time over seeds",
+      fmt::format("Each seed is one run. Recovery time runs from a fault's first effect until {}. A p99 "
+                  "needs at least 100 recoveries.",
+                  !has_real_runs(page.suite) && processes_records(page.suite) ? "the output is on time again"
+                                                                              : "the system has recovered"));
+  const PageTable table(
+      html,
+      {.label = "Table of scenarios", .caption = "Scenarios, their verdicts and recovery times", .style = "sortable"},
+      {text_columns({"Scenario", "Verdict"}), term_columns({"Seeds", "Failing", "p50", "p99", "Max", "Limit"})});
+  for (const ScenarioFigures& one : worst_first(page.suite, page.comparison)) write_row(html, *one.scenario);
 }
 
 }  // namespace wavetank::reports

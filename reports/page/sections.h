@@ -1,21 +1,20 @@
 // The sections of a page, top down. Each is one file; each writes nothing when it has nothing to say.
 #pragma once
 
-#include <functional>
 #include <string>
 #include <vector>
 
 #include "reports/answer.h"
 #include "reports/key_figures.h"
-#include "reports/page/html.h"
+#include "reports/page/elements.h"
 #include "reports/page/page.h"
 #include "scenarios/result.h"
 
 namespace wavetank::reports {
 
-/// The first screen, and the remedies that it has no room for.
+/// Writes the verdict, the key figures and the best remedy, and then a section with the other remedies.
 void write_verdict(Html& html, const Contents& page);
-/// A part of the first screen.
+/// Writes a table for each job, within the verdict's section.
 void write_usual_failures(Html& html, const Contents& page);
 void write_basis(Html& html, const Contents& page);
 void write_failure_kinds(Html& html, const Contents& page);
@@ -67,22 +66,8 @@ void write_process_logs(Html& html, const scenarios::RunResult& run);
 /// A table without its heading.
 void write_rows(Html& html, const Details::Table& table, const scenarios::RunResult& run);
 
-/// A command or lines to copy.
-void write_copyable(Html& html, const std::string& text);
-
-/// The attributes of an element that says `text`, and its meaning for whoever points at it, if the glossary has it.
-Html::Attributes explained(std::string_view text, Html::Attributes attributes = {});
-
-/// A heading that can be linked to, and the lead below it; "" : none.
-void write_heading(Html& html, const std::string& id, std::string_view title, std::string_view lead);
-
 /// Below a table of scenarios, on paper alone: "Showing 8 of 17 scenarios. …"; nothing when it has all.
 void write_rest_of_paper(Html& html, size_t on_paper, size_t all);
-
-/// A table that scrolls where it is too wide; `label` and `caption` are for those who do not see it. `head` writes the
-/// cells of its first row, `body` all other rows.
-void write_table(Html& html, const std::string& label, const std::string& caption, const std::function<void()>& head,
-                 const std::function<void()>& body);
 
 /// What the whole is about: the only scenario's name, or how many there are.
 std::string title_of(const scenarios::SuiteResult& suite);

@@ -5,51 +5,32 @@
 #include "reports/ink.h"
 #include "reports/page/graph_layout.h"
 #include "reports/page/sections.h"
+#include "reports/words.h"
 
 namespace wavetank::reports {
 namespace {
 
 using scenarios::JobTopology;
 
-std::string joined(const std::vector<std::string>& texts, std::string_view between) {
-  std::string text;
-  for (const std::string& one : texts) text += (text.empty() ? "" : std::string(between)) + one;
-  return text;
-}
-
 void write_placements(Html& html, const JobTopology& topology) {
   constexpr size_t kMost = 64;
-  html.in("details", {{"class", "alternative"}}, [&] {
-    html.element("summary", "Task placement");
-    html.in("table", {}, [&] {
-      html.element("caption", "The nodes that ran each task, in order");
-      html.in("thead", {}, [&] {
-        html.in("tr", {}, [&] {
-          for (const char* name : {"Task", "Nodes"}) html.element("th", {{"scope", "col"}}, name);
-        });
-      });
-      html.in("tbody", {}, [&] {
-        for (size_t i = 0; i < std::min(topology.placements.size(), kMost); ++i)
-          html.in("tr", {}, [&] {
-            html.element("th", {{"scope", "row"}}, topology.placements[i].task);
-            html.element("td", joined(topology.placements[i].nodes, " → "));
-          });
-      });
-    });
-  });
+  const Disclosure details(html, "Task placement");
+  const PageTable table(html, {.caption = "The nodes that ran each task, in order", .show_caption = true},
+                        {text_columns({"Task", "Nodes"})});
+  for (size_t i = 0; i < std::min(topology.placements.size(), kMost); ++i)
+    write_named_row(html, {topology.placements[i].task, joined(topology.placements[i].nodes, " → ")});
 }
 
 void write_list(Html& html, const JobTopology& topology) {
-  html.in("ol", {{"class", "topology-list"}}, [&] {
-    for (size_t i = 0; i < topology.vertices.size(); ++i)
-      html.in("li", {}, [&] {
-        html.text(fmt::format("{} × {}", joined(topology.vertices[i].steps, " → "), topology.vertices[i].parallelism));
-        for (const scenarios::TopologyEdge& edge : topology.edges)
-          if (edge.from == i && edge.to < topology.vertices.size())
-            html.element("span", {{"class", "quiet"}},
-                         fmt::format("; {} to {}", edge.ship, topology.vertices[edge.to].steps.front()));
-      });
-  });
+  const Element ol(html, "ol", {{"class", "topology-list"}});
+  for (size_t i = 0; i < topology.vertices.size(); ++i) {
+    const Element li(html, "li");
+    html.text(fmt::format("{} × {}", joined(topology.vertices[i].steps, " → "), topology.vertices[i].parallelism));
+    for (const scenarios::TopologyEdge& edge : topology.edges)
+      if (edge.from == i && edge.to < topology.vertices.size())
+        html.element("span", {{"class", "quiet"}},
+                     fmt::format("; {} to {}", edge.ship, topology.vertices[edge.to].steps.front()));
+  }
 }
 
 PlainGraph graph_of(const JobTopology& topology) {
@@ -108,22 +89,16 @@ bool draw(Html& html, const scenarios::RunResult& run) {
   constexpr double kMargin = 8;
   const double width = layout->width + 2 * kMargin;
   const double height = layout->height + 2 * kMargin;
-  html.in("div",
-          {{"class", "scroll"}, {"tabindex", "0"}, {"role", "region"}, {"aria-label", "Job graph of " + run_name(run)}},
-          [&] {
-            html.in("svg",
+  const Element region(html, "div", scrolling("Job graph of " + run_name(run)));
+  const Element svg(html, "svg",
                     {{"class", "topology"},
                      {"role", "img"},
                      {"aria-label", "The job graph; the list below has the same content"},
                      {"width", pixels(width)},
                      {"height", pixels(height)},
-                     {"viewBox", fmt::format("{} {} {:.1f} {:.1f}", -kMargin, -kMargin, width, height)}},
-                    [&] {
-                      for (size_t i = 0; i < graph.edges.size(); ++i)
-                        draw_arrow(html, layout->arrows[i], graph.edges[i].label);
-                      for (size_t i = 0; i < graph.boxes.size(); ++i) draw_box(html, layout->boxes[i], graph.boxes[i]);
-                    });
-          });
+                     {"viewBox", fmt::format("{} {} {:.1f} {:.1f}", -kMargin, -kMargin, width, height)}});
+  for (size_t i = 0; i < graph.edges.size(); ++i) draw_arrow(html, layout->arrows[i], graph.edges[i].label);
+  for (size_t i = 0; i < graph.boxes.size(); ++i) draw_box(html, layout->boxes[i], graph.boxes[i]);
   return true;
 }
 
@@ -133,13 +108,12 @@ void write_topology(Html& html, const scenarios::RunResult& run) {
   const JobTopology& topology = run.chronicle.topology;
   if (topology.vertices.empty()) return;
   html.element("h4", "Job graph");
-  if (draw(html, run))
-    html.in("details", {{"class", "alternative"}}, [&] {
-      html.element("summary", "Job graph as a list");
-      write_list(html, topology);
-    });
-  else
+  if (draw(html, run)) {
+    const Disclosure details(html, "Job graph as a list");
     write_list(html, topology);
+  } else {
+    write_list(html, topology);
+  }
   write_placements(html, topology);
 }
 

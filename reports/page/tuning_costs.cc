@@ -3,6 +3,7 @@
 
 #include "reports/page/sections.h"
 #include "reports/tune_text.h"
+#include "reports/words.h"
 
 namespace wavetank::reports {
 namespace {
@@ -14,39 +15,12 @@ using tuning::SensitivityRow;
 using tuning::Tuning;
 using tuning::Unit;
 
-/// A remark as a sentence of its own.
-std::string sentence(std::string remark) {
-  if (!remark.empty()) remark.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(remark.front())));
-  return remark + ".";
-}
-
 /// A table of texts; the first column names its row.
 void write_table(Html& html, const std::string& caption, const std::vector<const char*>& names,
                  const std::vector<std::vector<std::string>>& rows) {
-  html.in("div", {{"class", "scroll"}, {"tabindex", "0"}, {"role", "region"}, {"aria-label", caption}}, [&] {
-    html.in("table", {}, [&] {
-      html.element("caption", caption);
-      html.in("thead", {}, [&] {
-        html.in("tr", {}, [&] {
-          for (size_t i = 0; i < names.size(); ++i)
-            html.element("th", {{"scope", "col"}, {"class", i == 0 ? "" : "number"}}, names[i]);
-        });
-      });
-      html.in("tbody", {}, [&] {
-        for (const std::vector<std::string>& row : rows)
-          html.in("tr", {}, [&] {
-            html.element("th", {{"scope", "row"}}, row[0]);
-            for (size_t i = 1; i < row.size(); ++i) html.element("td", {{"class", "number"}}, row[i]);
-          });
-      });
-    });
-  });
-}
-
-std::string joined(const std::vector<std::string>& texts) {
-  std::string text;
-  for (const std::string& one : texts) text += (text.empty() ? "" : ", ") + one;
-  return text;
+  const PageTable table(html, {.label = caption, .caption = caption, .show_caption = true},
+                        {text_columns({names.front()}), number_columns({names.begin() + 1, names.end()})});
+  for (const std::vector<std::string>& row : rows) write_number_row(html, row);
 }
 
 void write_forms(Html& html, const ClosedForms& forms) {
@@ -57,10 +31,7 @@ void write_forms(Html& html, const ClosedForms& forms) {
               {"Checkpoint cost", "Mean time between failures", "Downtime", "Young", "Daly", "Exact"},
               {{seconds(forms.checkpoint_cost), seconds(forms.mtbf), seconds(forms.restart), seconds(forms.young),
                 seconds(forms.daly), seconds(forms.exact)}});
-  if (forms.partings.empty()) return;
-  html.in("ul", {{"class", "reasons"}}, [&] {
-    for (const std::string& parting : forms.partings) html.element("li", parting);
-  });
+  write_reason_list(html, forms.partings);
 }
 
 /// What the recommended setting would cost at other costs, against the best one then.
@@ -76,32 +47,30 @@ std::string worse_by(const Tuning& tuning, const SensitivityRow& row) {
 
 void write_tuning_costs(Html& html, const Tuning& tuning) {
   if (!tuning.closed_forms.applicable && tuning.sensitivity.empty() && tuning.calibration.empty()) return;
-  html.in("section", {{"id", "costs"}, {"aria-labelledby", "costs-title"}}, [&] {
-    write_heading(html, "costs", "Assumptions",
-                  "Confidence intervals cover sampling error only, not wrong costs in the scenario. Compare these "
-                  "figures with your job before you apply the recommendation.");
-    if (!tuning.calibration.empty()) {
-      std::vector<std::vector<std::string>> rows;
-      for (const Calibration& row : tuning.calibration)
-        rows.push_back({row.figure, in_words(row.unit, row.measured), in_words(row.unit, row.simulated),
-                        row.far ? "✗ over 25 % apart" : "✓"});
-      html.element("h3", "Compared with your measurements");
-      write_table(html, "Measured and simulated values", {"Figure", "Measured", "Simulated", "Within 25 %"}, rows);
-    }
-    if (!tuning.sensitivity.empty()) {
-      std::vector<std::vector<std::string>> rows;
-      for (const SensitivityRow& row : tuning.sensitivity)
-        rows.push_back({sensitivity_case(row),
-                        row.values.empty() ? "none meets the limits" : joined(row.values) + near_capacity(row),
-                        worse_by(tuning, row)});
-      html.element("h3", "If the real costs differ");
-      if (!tuning.sensitivity_method.empty())
-        html.element("p", {{"class", "quiet"}}, sentence(tuning.sensitivity_method));
-      write_table(html, "The best candidate in each case, and how the recommendation compares",
-                  {"Case", "Best candidate", "Recommendation is worse by"}, rows);
-    }
-    write_forms(html, tuning.closed_forms);
-  });
+  const PageSection section(
+      html, "costs", "Assumptions",
+      "Confidence intervals cover sampling error only, not wrong costs in the scenario. Compare these "
+      "figures with your job before you apply the recommendation.");
+  if (!tuning.calibration.empty()) {
+    std::vector<std::vector<std::string>> rows;
+    for (const Calibration& row : tuning.calibration)
+      rows.push_back({row.figure, in_words(row.unit, row.measured), in_words(row.unit, row.simulated),
+                      row.far ? "✗ over 25 % apart" : "✓"});
+    html.element("h3", "Compared with your measurements");
+    write_table(html, "Measured and simulated values", {"Figure", "Measured", "Simulated", "Within 25 %"}, rows);
+  }
+  if (!tuning.sensitivity.empty()) {
+    std::vector<std::vector<std::string>> rows;
+    for (const SensitivityRow& row : tuning.sensitivity)
+      rows.push_back({sensitivity_case(row),
+                      row.values.empty() ? "none meets the limits" : joined(row.values) + near_capacity(row),
+                      worse_by(tuning, row)});
+    html.element("h3", "If the real costs differ");
+    if (!tuning.sensitivity_method.empty()) write_note(html, capitalized(tuning.sensitivity_method) + ".");
+    write_table(html, "The best candidate in each case, and how the recommendation compares",
+                {"Case", "Best candidate", "Recommendation is worse by"}, rows);
+  }
+  write_forms(html, tuning.closed_forms);
 }
 
 }  // namespace wavetank::reports

@@ -32,22 +32,18 @@ bool drawn(const Candidate& candidate) {
 void write_mark(Html& html, const Tuning& tuning, size_t place, double x, double y, const std::string& hint) {
   const Candidate& candidate = tuning.candidates[place];
   const bool best = tuning.recommendation.given && tuning.recommendation.candidate == place;
-  html.in("g",
-          {{"class", best                                           ? "best"
-                     : candidate.fate == Candidate::Fate::kMeasured ? "candidate"
-                                                                    : "out"}},
-          [&] {
-            html.element("title", hint);
-            if (y >= 1)
-              html.element("text", {{"x", across(x)}, {"y", up(1)}, {"text-anchor", "middle"}}, "↑");
-            else if (candidate.fate == Candidate::Fate::kUnfit)
-              html.element("text", {{"x", across(x)}, {"y", up(y)}, {"dy", "5"}, {"text-anchor", "middle"}}, "✗");
-            else
-              html.empty("circle", {{"class", candidate.indistinguishable && !best ? "ring" : ""},
-                                    {"cx", across(x)},
-                                    {"cy", up(y)},
-                                    {"r", best ? "6.5" : "4"}});
-          });
+  const char* const style = best ? "best" : candidate.fate == Candidate::Fate::kMeasured ? "candidate" : "out";
+  const Element g(html, "g", {{"class", style}});
+  html.element("title", hint);
+  if (y >= 1)
+    html.element("text", {{"x", across(x)}, {"y", up(1)}, {"text-anchor", "middle"}}, "↑");
+  else if (candidate.fate == Candidate::Fate::kUnfit)
+    html.element("text", {{"x", across(x)}, {"y", up(y)}, {"dy", "5"}, {"text-anchor", "middle"}}, "✗");
+  else
+    html.empty("circle", {{"class", candidate.indistinguishable && !best ? "ring" : ""},
+                          {"cx", across(x)},
+                          {"cy", up(y)},
+                          {"r", best ? "6.5" : "4"}});
 }
 
 void write_closed_forms(Html& html, const ClosedForms& forms, const Scale& x, const Scale& y) {
@@ -96,32 +92,27 @@ void write_curve(Html& html, const Tuning& tuning) {
   html.element("p", {{"class", "axis-name"}},
                fmt::format("{} by {}, with 95 % confidence intervals{}", tuning.objective, tuning.parameters[0].key,
                            far_apart ? " (logarithmic scale)" : ""));
-  html.in("svg",
-          {{"class", "curve"},
-           {"role", "img"},
-           {"aria-label", "The objective of every candidate; the table below has the same data"}},
-          [&] {
-            write_axes(html, x, tuning.parameters[0].unit, y, tuning.objective_unit);
-            if (tuning.closed_forms.applicable) write_closed_forms(html, tuning.closed_forms, x, y);
-            const Candidate* before = nullptr;
-            for (const Candidate& candidate : tuning.candidates) {
-              if (!drawn(candidate)) continue;
-              if (before && before->objective.value <= most && candidate.objective.value <= most)
-                write_line(html, "between", x.share(before->positions[0]), y.share(before->objective.value),
-                           x.share(candidate.positions[0]), y.share(candidate.objective.value));
-              before = &candidate;
-            }
-            for (size_t i = 0; i < tuning.candidates.size(); ++i) {
-              const Candidate& candidate = tuning.candidates[i];
-              if (!drawn(candidate)) continue;
-              const double at = x.share(candidate.positions[0]);
-              write_line(html, "interval", at, y.share(std::min(candidate.objective.low, most)), at,
-                         y.share(std::min(candidate.objective.high, most)));
-              write_mark(html, tuning, i, at, candidate.objective.value > most ? 1 : y.share(candidate.objective.value),
-                         fmt::format("{}: {}", candidate.values[0],
-                                     with_interval(tuning.objective_unit, candidate.objective)));
-            }
-          });
+  const Element svg(html, "svg",
+                    drawing("curve", "The objective of every candidate; the table below has the same data"));
+  write_axes(html, x, tuning.parameters[0].unit, y, tuning.objective_unit);
+  if (tuning.closed_forms.applicable) write_closed_forms(html, tuning.closed_forms, x, y);
+  const Candidate* before = nullptr;
+  for (const Candidate& candidate : tuning.candidates) {
+    if (!drawn(candidate)) continue;
+    if (before && before->objective.value <= most && candidate.objective.value <= most)
+      write_line(html, "between", x.share(before->positions[0]), y.share(before->objective.value),
+                 x.share(candidate.positions[0]), y.share(candidate.objective.value));
+    before = &candidate;
+  }
+  for (size_t i = 0; i < tuning.candidates.size(); ++i) {
+    const Candidate& candidate = tuning.candidates[i];
+    if (!drawn(candidate)) continue;
+    const double at = x.share(candidate.positions[0]);
+    write_line(html, "interval", at, y.share(std::min(candidate.objective.low, most)), at,
+               y.share(std::min(candidate.objective.high, most)));
+    write_mark(html, tuning, i, at, candidate.objective.value > most ? 1 : y.share(candidate.objective.value),
+               fmt::format("{}: {}", candidate.values[0], with_interval(tuning.objective_unit, candidate.objective)));
+  }
 }
 
 /// The second thing that people trade the objective for.
@@ -156,68 +147,56 @@ void write_front(Html& html, const Tuning& tuning) {
   const Scale x(0, most_x * 1.05, false);
   const Scale y(0, most_y * 1.05, false);
   html.element("h3", "Objective against recovery time");
-  html.element("p", {{"class", "quiet"}},
-               "Filled points form the Pareto front: no other candidate is better on both axes. Arrows point to "
-               "candidates outside the chart.");
+  write_note(html,
+             "Filled points form the Pareto front: no other candidate is better on both axes. Arrows point to "
+             "candidates outside the chart.");
   html.element("p", {{"class", "axis-name"}}, fmt::format("{} by {}", tuning.objective, named->name));
-  html.in("svg",
-          {{"class", "curve"},
-           {"role", "img"},
-           {"aria-label", "Objective against recovery time of every candidate; the table below has the same data"}},
-          [&] {
-            write_axes(html, x, named->unit, y, tuning.objective_unit);
-            for (size_t i = 0; i < tuning.candidates.size(); ++i) {
-              const Candidate& candidate = tuning.candidates[i];
-              const Metric* recovery = recovery_of(candidate);
-              if (!drawn(candidate) || !recovery) continue;
-              const bool best = tuning.recommendation.given && tuning.recommendation.candidate == i;
-              const bool right = recovery->estimate.value > most_x;
-              const bool above = candidate.objective.value > most_y;
-              const std::string at = across(right ? 1 : x.share(recovery->estimate.value));
-              const std::string height = up(above ? 1 : y.share(candidate.objective.value));
-              html.in("g",
-                      {{"class", best             ? "best"
-                                 : right || above ? "out"
-                                                  : "candidate"}},
-                      [&] {
-                        if (right || above) {
-                          const char* arrow = right && above ? "↗" : right ? "→" : "↑";
-                          html.element(
-                              "text",
-                              {{"x", at}, {"y", height}, {"dy", "4"}, {"text-anchor", right ? "end" : "middle"}},
-                              fmt::format("{} {}", candidate.values[0], arrow));
-                          return;
-                        }
-                        html.empty("circle", {{"class", candidate.pareto || best ? "" : "ring"},
-                                              {"cx", at},
-                                              {"cy", height},
-                                              {"r", best ? "6.5" : "4"}});
-                        html.element("text", {{"x", at}, {"y", height}, {"dx", "9"}, {"dy", "4"}}, candidate.values[0]);
-                      });
-            }
-          });
+  const Element svg(
+      html, "svg",
+      drawing("curve", "Objective against recovery time of every candidate; the table below has the same data"));
+  write_axes(html, x, named->unit, y, tuning.objective_unit);
+  for (size_t i = 0; i < tuning.candidates.size(); ++i) {
+    const Candidate& candidate = tuning.candidates[i];
+    const Metric* recovery = recovery_of(candidate);
+    if (!drawn(candidate) || !recovery) continue;
+    const bool best = tuning.recommendation.given && tuning.recommendation.candidate == i;
+    const bool right = recovery->estimate.value > most_x;
+    const bool above = candidate.objective.value > most_y;
+    const std::string at = across(right ? 1 : x.share(recovery->estimate.value));
+    const std::string height = up(above ? 1 : y.share(candidate.objective.value));
+    const char* const style = best ? "best" : right || above ? "out" : "candidate";
+    const Element g(html, "g", {{"class", style}});
+    if (right || above) {
+      const char* arrow = right && above ? "↗" : right ? "→" : "↑";
+      html.element("text", {{"x", at}, {"y", height}, {"dy", "4"}, {"text-anchor", right ? "end" : "middle"}},
+                   fmt::format("{} {}", candidate.values[0], arrow));
+      continue;
+    }
+    html.empty(
+        "circle",
+        {{"class", candidate.pareto || best ? "" : "ring"}, {"cx", at}, {"cy", height}, {"r", best ? "6.5" : "4"}});
+    html.element("text", {{"x", at}, {"y", height}, {"dx", "9"}, {"dy", "4"}}, candidate.values[0]);
+  }
 }
 
 }  // namespace
 
 void write_tuning_curve(Html& html, const Tuning& tuning) {
   if (tuning.candidates.empty() || tuning.parameters.empty()) return;
-  html.in("section", {{"id", "curve"}, {"aria-labelledby", "curve-title"}}, [&] {
-    write_heading(html, "curve", "Trade-off", "");
-    write_limit_charts(html, tuning);
-    const bool objective = !tuning.longest || !has_limit_charts(tuning);
-    if (objective && tuning.parameters.size() == 1 && !tuning.parameters[0].named) write_curve(html, tuning);
-    html.in("ul", {{"class", "legend marks"}, {"aria-label", "Marks"}}, [&] {
-      html.element("li", "large point: recommended");
-      if (objective) html.element("li", "ring: about as good");
-      html.element("li", "cross: rejected");
-      if (std::ranges::any_of(tuning.candidates, tuning::is_too_close))
-        html.element("li", "question mark: too close to the limit");
-      if (objective) html.element("li", "arrow: outside the chart");
-      if (objective && tuning.closed_forms.applicable) html.element("li", "dashed line: analytical formula");
-    });
-    if (objective) write_front(html, tuning);
+  const PageSection section(html, "curve", "Trade-off");
+  write_limit_charts(html, tuning);
+  const bool objective = !tuning.longest || !has_limit_charts(tuning);
+  if (objective && tuning.parameters.size() == 1 && !tuning.parameters[0].named) write_curve(html, tuning);
+  html.in("ul", {{"class", "legend marks"}, {"aria-label", "Marks"}}, [&] {
+    html.element("li", "large point: recommended");
+    if (objective) html.element("li", "ring: about as good");
+    html.element("li", "cross: rejected");
+    if (std::ranges::any_of(tuning.candidates, tuning::is_too_close))
+      html.element("li", "question mark: too close to the limit");
+    if (objective) html.element("li", "arrow: outside the chart");
+    if (objective && tuning.closed_forms.applicable) html.element("li", "dashed line: analytical formula");
   });
+  if (objective) write_front(html, tuning);
 }
 
 }  // namespace wavetank::reports

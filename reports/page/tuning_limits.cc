@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "reports/page/elements.h"
 #include "reports/page/plot.h"
 
 namespace wavetank::reports {
@@ -40,19 +41,15 @@ std::vector<LimitPoint> limit_points(const tuning::Tuning& tuning, size_t limit)
 void write_limit_point(Html& html, const LimitPoint& point, double x, double y) {
   const bool broken = point.check->kind == tuning::LimitCheck::Kind::kBroken;
   const bool out = broken || point.check->too_close;
-  html.in(
-      "g",
-      {{"class", point.recommended ? "best"
-                 : out             ? "out"
-                                   : "candidate"}},
-      [&] {
-        html.element("title", fmt::format("{}: {}", point.label, point.check->reason));
-        if (out)
-          html.element("text", {{"x", plot::across(x)}, {"y", plot::up(y)}, {"dy", "5"}, {"text-anchor", "middle"}},
-                       broken ? "✗" : "?");
-        else
-          html.empty("circle", {{"cx", plot::across(x)}, {"cy", plot::up(y)}, {"r", point.recommended ? "6.5" : "4"}});
-      });
+  const char* const style = point.recommended ? "best" : out ? "out" : "candidate";
+  html.in("g", {{"class", style}}, [&] {
+    html.element("title", fmt::format("{}: {}", point.label, point.check->reason));
+    if (out)
+      html.element("text", {{"x", plot::across(x)}, {"y", plot::up(y)}, {"dy", "5"}, {"text-anchor", "middle"}},
+                   broken ? "✗" : "?");
+    else
+      html.empty("circle", {{"cx", plot::across(x)}, {"cy", plot::up(y)}, {"r", point.recommended ? "6.5" : "4"}});
+  });
   if (point.recommended)
     html.element("text", {{"x", plot::across(x)}, {"y", plot::up(y)}, {"dy", "22"}, {"text-anchor", "middle"}},
                  point.label);
@@ -69,22 +66,20 @@ void write_limit_chart(Html& html, const tuning::Parameter& parameter, const std
   const plot::Scale y(0, highest > 0 ? highest * 1.1 : 1, false);
   const std::string title = fmt::format("{} by {}", limit.figure, parameter.key);
   html.element("p", {{"class", "axis-name"}}, title);
-  html.in("svg", {{"class", "curve"}, {"role", "img"}, {"aria-label", title}}, [&] {
-    if (!logarithmic && parameter.unit == tuning::Unit::kSeconds && limit.unit == tuning::Unit::kSeconds)
-      plot::write_time_axes(html, x, y, true);
-    else
-      plot::write_axes(html, x, parameter.unit, y, limit.unit);
-    if (limit.bound) {
-      plot::write_line(html, "limit", 0, y.share(*limit.bound), 1, y.share(*limit.bound));
-      plot::write_label(html, {0, y.share(*limit.bound), "start"}, "limit-label",
-                        "limit " + in_words(limit.unit, *limit.bound));
-    }
-    for (size_t i = 1; i < points.size(); ++i)
-      plot::write_line(html, "between", x.share(points[i - 1].position), y.share(points[i - 1].value),
-                       x.share(points[i].position), y.share(points[i].value));
-    for (const LimitPoint& point : points)
-      write_limit_point(html, point, x.share(point.position), y.share(point.value));
-  });
+  const Element svg(html, "svg", drawing("curve", title));
+  if (!logarithmic && parameter.unit == tuning::Unit::kSeconds && limit.unit == tuning::Unit::kSeconds)
+    plot::write_time_axes(html, x, y, true);
+  else
+    plot::write_axes(html, x, parameter.unit, y, limit.unit);
+  if (limit.bound) {
+    plot::write_line(html, "limit", 0, y.share(*limit.bound), 1, y.share(*limit.bound));
+    plot::write_label(html, {0, y.share(*limit.bound), "start"}, "limit-label",
+                      "limit " + in_words(limit.unit, *limit.bound));
+  }
+  for (size_t i = 1; i < points.size(); ++i)
+    plot::write_line(html, "between", x.share(points[i - 1].position), y.share(points[i - 1].value),
+                     x.share(points[i].position), y.share(points[i].value));
+  for (const LimitPoint& point : points) write_limit_point(html, point, x.share(point.position), y.share(point.value));
 }
 
 }  // namespace

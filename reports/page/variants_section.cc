@@ -26,8 +26,7 @@ void write_stored_recommendation(Html& html, const VariantTable& table) {
   const std::vector<std::string>& lines = table.recommendation->configuration;
   if (lines.empty()) return;
   html.element("h2", {{"class", "minor"}}, lines.front());
-  html.in("div", {{"class", "lines"}},
-          [&] { write_copyable(html, fmt::to_string(fmt::join(lines.begin() + 1, lines.end(), "\n"))); });
+  write_copyable_lines(html, {lines.begin() + 1, lines.end()});
 }
 
 void write_variant_setup(Html& html, const Variant& variant) {
@@ -35,12 +34,12 @@ void write_variant_setup(Html& html, const Variant& variant) {
     html.text(variant_label(variant) + " ");
     html.element("span", {{"class", fmt::format("badge {}", variant.tone)}}, in_small_letters(variant.verdict));
   });
-  if (!variant.deciding.empty())
-    html.in("ul", {}, [&] {
-      for (const std::string& setting : variant.deciding) html.element("li", setting);
-    });
+  if (!variant.deciding.empty()) {
+    const Element ul(html, "ul");
+    for (const std::string& setting : variant.deciding) html.element("li", setting);
+  }
   if (!variant.notes.empty())
-    html.in("p", {{"class", "remark quiet"}}, [&] { html.prose(fmt::format("{}", fmt::join(variant.notes, " "))); });
+    html.prose("p", {{"class", "remark quiet"}}, fmt::format("{}", fmt::join(variant.notes, " ")));
   for (const std::string& reason : variant.reasons) html.element("p", {{"class", "remark"}}, reason);
   if (!variant.reproduce.empty()) write_copyable(html, variant.reproduce);
   write_remedies(html, variant.remedies);
@@ -49,44 +48,36 @@ void write_variant_setup(Html& html, const Variant& variant) {
 }
 
 void write_variant_setups(Html& html, const VariantTable& table, const std::string& build) {
-  if (!table.unequal.empty())
-    html.in("section", {{"id", "conditions"}, {"aria-labelledby", "conditions-title"}}, [&] {
-      write_heading(html, "conditions", "Unequal conditions", "");
-      for (const std::string& sentence : table.unequal) html.in("p", {}, [&] { html.prose(sentence); });
-    });
-  html.in("section", {{"id", "variants"}, {"aria-labelledby", "variants-title"}}, [&] {
-    write_heading(html, "variants", "Deciding settings and verdicts", "");
-    for (const Variant& variant : table.variants) write_variant_setup(html, variant);
-    html.element("h3", "What the models rest on");
-    for (const std::string& remark : shared_remarks(table)) html.element("p", {{"class", "remark"}}, remark);
-    html.element("p", {{"class", "remark quiet"}}, build);
-  });
+  if (!table.unequal.empty()) {
+    const PageSection section(html, "conditions", "Unequal conditions");
+    for (const std::string& sentence : table.unequal) html.prose("p", {}, sentence);
+  }
+  const PageSection section(html, "variants", "Deciding settings and verdicts");
+  for (const Variant& variant : table.variants) write_variant_setup(html, variant);
+  html.element("h3", "What the models rest on");
+  for (const std::string& remark : shared_remarks(table)) html.element("p", {{"class", "remark"}}, remark);
+  html.element("p", {{"class", "remark quiet"}}, build);
 }
 
 void write_figure_group(Html& html, const VariantTable& table, FigureGroup group, const std::string& title) {
   if (std::ranges::count(table.figures, group, group_of) == 0) return;
-  const auto head = [&] {
-    html.element("th", {{"scope", "col"}}, "Figure");
-    for (const Variant& variant : table.variants)
-      html.element("th", {{"scope", "col"}, {"class", "number"}, {"title", variant_label(variant)}},
-                   column_title(variant, group));
-  };
-  const auto body = [&] {
-    if (group == FigureGroup::kFailure && !table.variants.front().guarantee.empty())
-      html.in("tr", {}, [&] {
-        html.element("th", {{"scope", "row"}}, "Guarantee");
-        for (const Variant& variant : table.variants) html.element("td", {{"class", "number"}}, variant.guarantee);
-      });
-    for (const VariantFigure& figure : table.figures)
-      if (group_of(figure) == group)
-        html.in("tr", {}, [&] {
-          html.element("th", {{"scope", "row"}}, figure.label);
-          for (const MeanEstimate& estimate : figure.estimates)
-            html.element("td", {{"class", "number"}}, estimate_text(estimate, figure.unit, table.seeds));
-        });
-  };
+  std::vector<Columns> columns{text_columns({"Figure"})};
+  for (const Variant& variant : table.variants)
+    columns.push_back({{column_title(variant, group)}, {{"class", "number"}, {"title", variant_label(variant)}}});
   html.element("h3", title);
-  write_table(html, title, "The figures of each variant", head, body);
+  const PageTable rows(html, {title, "The figures of each variant"}, columns);
+  if (group == FigureGroup::kFailure && !table.variants.front().guarantee.empty()) {
+    const Element tr(html, "tr");
+    html.element("th", {{"scope", "row"}}, "Guarantee");
+    for (const Variant& variant : table.variants) write_number(html, variant.guarantee);
+  }
+  for (const VariantFigure& figure : table.figures)
+    if (group_of(figure) == group) {
+      const Element tr(html, "tr");
+      html.element("th", {{"scope", "row"}}, figure.label);
+      for (const MeanEstimate& estimate : figure.estimates)
+        write_number(html, estimate_text(estimate, figure.unit, table.seeds));
+    }
 }
 
 void write_estimate_bars(Html& html, const VariantTable& table, const VariantFigure& figure) {
@@ -100,16 +91,15 @@ void write_estimate_bars(Html& html, const VariantTable& table, const VariantFig
     html.element(
         "p", {{"class", "axis-name"}},
         fmt::format("{} – {}", variant_label(table.variants[i]), estimate_text(estimate, figure.unit, table.seeds)));
-    html.in("svg", {{"class", "bar"}, {"aria-hidden", "true"}}, [&] {
-      html.empty("rect", {{"class", "phase-replay"}, {"width", percent(estimate.mean, scale)}, {"height", "18"}});
-      const double margin = estimate.lower_bound ? 0 : estimate.margin.value_or(0);
-      html.empty("line", {{"x1", percent(std::max(0.0, estimate.mean - margin), scale)},
-                          {"x2", percent(estimate.mean + margin, scale)},
-                          {"y1", "9"},
-                          {"y2", "9"},
-                          {"stroke", "currentColor"},
-                          {"stroke-width", "3"}});
-    });
+    const Element svg(html, "svg", {{"class", "bar"}, {"aria-hidden", "true"}});
+    html.empty("rect", {{"class", "phase-replay"}, {"width", percent(estimate.mean, scale)}, {"height", "18"}});
+    const double margin = estimate.lower_bound ? 0 : estimate.margin.value_or(0);
+    html.empty("line", {{"x1", percent(std::max(0.0, estimate.mean - margin), scale)},
+                        {"x2", percent(estimate.mean + margin, scale)},
+                        {"y1", "9"},
+                        {"y2", "9"},
+                        {"stroke", "currentColor"},
+                        {"stroke-width", "3"}});
   }
 }
 
@@ -129,33 +119,36 @@ void write_variant_phases(Html& html, const VariantTable& table) {
   }
 }
 
+void write_variants_answer(Html& html, const VariantTable& table) {
+  const VerdictSection section(html);
+  html.element("h1", {{"id", "verdict-title"}, {"class", "long"}},
+               fmt::format("{} of {}", counted(table.variants.size(), "variant"), table.scenario));
+  write_opening(html, opening_of(table));
+  write_stored_recommendation(html, table);
+  const Element ul(html, "ul", {{"class", "legend marks"}});
+  for (const Variant& variant : table.variants) html.element("li", variant_label(variant));
+}
+
+void write_variant_figures(Html& html, const VariantTable& table) {
+  const PageSection section(html, "figures", "Figures", estimate_legend(table.seeds));
+  for (const auto& [group, title] : kFigureGroups) write_figure_group(html, table, group, std::string(title));
+}
+
 }  // namespace
 
 void write_variants(Html& html, const VariantTable& table, const std::string& build) {
-  html.in("section", {{"class", "verdict"}, {"id", "verdict"}, {"aria-labelledby", "verdict-title"}}, [&] {
-    html.element("h1", {{"id", "verdict-title"}, {"class", "long"}},
-                 fmt::format("{} of {}", counted(table.variants.size(), "variant"), table.scenario));
-    write_opening(html, opening_of(table));
-    write_stored_recommendation(html, table);
-    html.in("ul", {{"class", "legend marks"}}, [&] {
-      for (const Variant& variant : table.variants) html.element("li", variant_label(variant));
-    });
-  });
+  write_variants_answer(html, table);
   write_lag_chart(html, table);
-  html.in("section", {{"id", "figures"}, {"aria-labelledby", "figures-title"}}, [&] {
-    write_heading(html, "figures", "Figures", estimate_legend(table.seeds));
-    for (const auto& [group, title] : kFigureGroups) write_figure_group(html, table, group, std::string(title));
-  });
+  write_variant_figures(html, table);
   write_variant_setups(html, table, build);
-  html.in("section", {{"id", "charts"}, {"aria-labelledby", "charts-title"}}, [&] {
-    write_heading(html, "charts", "Charts", "A bar is the mean, and the line at its end the confidence interval.");
-    for (const VariantFigure& figure : table.figures)
-      if (figure.name == "output_gap" || figure.name.ends_with("latency_p99") || figure.name == "lost" ||
-          figure.name == "duplicated" ||
-          (figure.name.starts_with("system.") && figure.unit == VariantFigure::Unit::kSeconds))
-        write_estimate_bars(html, table, figure);
-    write_variant_phases(html, table);
-  });
+  const PageSection section(html, "charts", "Charts",
+                            "A bar is the mean, and the line at its end the confidence interval.");
+  for (const VariantFigure& figure : table.figures)
+    if (figure.name == "output_gap" || figure.name.ends_with("latency_p99") || figure.name == "lost" ||
+        figure.name == "duplicated" ||
+        (figure.name.starts_with("system.") && figure.unit == VariantFigure::Unit::kSeconds))
+      write_estimate_bars(html, table, figure);
+  write_variant_phases(html, table);
 }
 
 }  // namespace wavetank::reports

@@ -77,8 +77,7 @@ void write_lead(Html& html, const Contents& page, const std::vector<ScenarioFigu
     lead.push_back(all.size() == 1 && verdict.tone == "good" && !has_time_limit(*all.front().scenario)
                        ? "No check failed. The scenario sets no time limit."
                        : failures_sentence(page.suite));
-  for (size_t i = 0; i < lead.size(); ++i)
-    html.in("p", {{"class", i == 0 ? "sentence" : "explanation"}}, [&] { html.prose(lead[i]); });
+  for (size_t i = 0; i < lead.size(); ++i) html.prose("p", {{"class", i == 0 ? "sentence" : "explanation"}}, lead[i]);
 }
 
 /// The page is sent on to people who have never heard of the program.
@@ -108,12 +107,12 @@ void write_verdict_figures(Html& html, const Contents& page, const std::vector<S
   std::string setting = setting_text(suite, all);
   if (usual.size() == 1 && !page.comparison && !suite.interrupted) {
     const std::vector<std::string> sentences = failure_sentences(suite, usual.front());
-    html.in("p", {{"class", "sentence"}}, [&] { html.prose(sentences.at(0) + " " + sentences.at(1)); });
+    html.prose("p", {{"class", "sentence"}}, sentences.at(0) + " " + sentences.at(1));
     setting.clear();
   } else {
     write_lead(html, page, all, verdict);
   }
-  if (!setting.empty()) html.in("p", {{"class", "setting"}}, [&] { html.prose(setting); });
+  if (!setting.empty()) html.prose("p", {{"class", "setting"}}, setting);
   if (!usual.empty())
     write_usual_failures(html, page);
   else if (all.size() > 1 && !is_search(suite))
@@ -125,22 +124,21 @@ void write_verdict_figures(Html& html, const Contents& page, const std::vector<S
 /// The figures of such a suite are those of its runs without faults, which would mislead here.
 void write_search_lead(Html& html, const SuiteResult& suite) {
   for (const scenarios::RealSearch& search : suite.real_searches)
-    html.in("p", {{"class", "sentence"}}, [&] { html.prose(search_sentence(search)); });
+    html.prose("p", {{"class", "sentence"}}, search_sentence(search));
   if (const std::string failure = first_failure_sentence(suite); !failure.empty())
-    html.in("p", {{"class", "explanation"}}, [&] { html.prose(failure); });
+    html.prose("p", {{"class", "explanation"}}, failure);
   for (const scenarios::ScenarioResult& scenario : suite.scenarios)
     for (const std::string& reason : scenario.reasons)
-      html.in("p", {{"class", "explanation"}}, [&] { html.prose(reason_sentence(scenario, reason)); });
+      html.prose("p", {{"class", "explanation"}}, reason_sentence(scenario, reason));
 }
 
 void write_best_remedy(Html& html, const RunResult& run, bool name_scenario) {
   const scenarios::Remedy* const remedy = best_remedy(run);
   if (remedy == nullptr && !run.remedies_tried) return;
-  html.in("div", {{"class", "panel best-remedy"}}, [&] {
-    const std::string title = remedy == nullptr ? "No remedy" : remedy->trial ? "Best remedy" : "Remedy to try";
-    html.element("h2", name_scenario ? title + " for " + run.scenario : title);
-    remedy != nullptr ? write_remedies(html, {*remedy}) : html.element("p", remedy_answer(run));
-  });
+  const Element div(html, "div", {{"class", "panel best-remedy"}});
+  const std::string title = remedy == nullptr ? "No remedy" : remedy->trial ? "Best remedy" : "Remedy to try";
+  html.element("h2", name_scenario ? title + " for " + run.scenario : title);
+  remedy != nullptr ? write_remedies(html, {*remedy}) : html.element("p", remedy_answer(run));
 }
 
 void write_footnotes(Html& html, const SuiteResult& suite, const std::vector<ScenarioFigures>& all) {
@@ -155,55 +153,45 @@ void write_footnotes(Html& html, const SuiteResult& suite, const std::vector<Sce
   else if (std::ranges::any_of(all, has_basis))
     basis += " Some figures rest on guessed values, or on behaviour that was not measured on the real system.";
   for (const std::string& note : {phases, stall_advice(all), dropped ? drops_advice(suite, *dropped) : "", basis})
-    if (!note.empty()) html.in("p", {{"class", "footnote"}}, [&] { html.prose(note); });
+    if (!note.empty()) html.prose("p", {{"class", "footnote"}}, note);
 }
 
-void write_verdict_title(Html& html, const SuiteVerdict& verdict) {
-  const std::string tone(verdict.tone);
-  html.in("h1", {{"id", "verdict-title"}, {"class", tone}}, [&] {
-    html.element("span", {{"class", "mark"}, {"aria-hidden", "true"}},
-                 tone == "good"        ? "✓"
-                 : tone == "bad"       ? "✗"
-                 : verdict.but.empty() ? "?"
-                                       : "!");
-    html.text(verdict.word);
-    if (!verdict.but.empty()) html.element("span", {{"class", "but"}}, verdict.but);
-  });
+void write_first_screen(Html& html, const Contents& page, const std::vector<ScenarioFigures>& all,
+                        const RunResult* run) {
+  const SuiteResult& suite = page.suite;
+  const SuiteVerdict verdict = verdict_of(page);
+  const bool several = all.size() > 1;
+  const VerdictSection section(html);
+  const char* const mark = verdict.tone == "good" ? "✓" : verdict.tone == "bad" ? "✗" : verdict.but.empty() ? "?" : "!";
+  write_verdict_title(html, std::string(verdict.tone), mark, verdict.word, verdict.but);
+  const RunResult* const explained = explained_run(suite);
+  if (explained != nullptr) write_cause(html, suite, *explained);
+  if (suite.real_searches.empty())
+    write_verdict_figures(html, page, all, verdict);
+  else if (explained == nullptr)
+    write_search_lead(html, suite);
+  if (run != nullptr) {
+    const Element div(html, "div", {{"class", "panels"}});
+    write_run_lag(html, suite, all.front(), several);
+    write_best_remedy(html, *run, several);
+  }
+  if (run != nullptr && !run->time_spent.empty())
+    html.prose("p", {{"class", "explanation"}},
+               (several ? fmt::format("`{}`: ", run->scenario) : "") + time_spent_sentence(*run));
+  write_footnotes(html, suite, all);
 }
 
 }  // namespace
 
 void write_verdict(Html& html, const Contents& page) {
-  const SuiteResult& suite = page.suite;
-  const SuiteVerdict verdict = verdict_of(page);
-  const std::vector<ScenarioFigures> all = worst_first(suite, page.comparison);
-  const bool several = all.size() > 1;
-  const RunResult* const run = all.empty() || is_search(suite) ? nullptr : worst_run(suite, all.front());
-  html.in("section", {{"class", "verdict"}, {"id", "verdict"}, {"aria-labelledby", "verdict-title"}}, [&] {
-    write_verdict_title(html, verdict);
-    const RunResult* const explained = explained_run(suite);
-    if (explained != nullptr) write_cause(html, suite, *explained);
-    if (suite.real_searches.empty())
-      write_verdict_figures(html, page, all, verdict);
-    else if (explained == nullptr)
-      write_search_lead(html, suite);
-    if (run != nullptr)
-      html.in("div", {{"class", "panels"}}, [&] {
-        write_run_lag(html, suite, all.front(), several);
-        write_best_remedy(html, *run, several);
-      });
-    if (run != nullptr && !run->time_spent.empty())
-      html.in("p", {{"class", "explanation"}},
-              [&] { html.prose((several ? fmt::format("`{}`: ", run->scenario) : "") + time_spent_sentence(*run)); });
-    write_footnotes(html, suite, all);
-  });
+  const std::vector<ScenarioFigures> all = worst_first(page.suite, page.comparison);
+  const RunResult* const run = all.empty() || is_search(page.suite) ? nullptr : worst_run(page.suite, all.front());
+  write_first_screen(html, page, all, run);
   if (run == nullptr || run->remedies.empty()) return;
   const auto others = run->remedies.begin() + (best_remedy(*run) != nullptr ? 1 : 0);
   if (others == run->remedies.end()) return;
-  html.in("section", {{"id", "remedies"}, {"aria-labelledby", "remedies-title"}}, [&] {
-    write_heading(html, "remedies", "Other remedies", fmt::format("For {}.", run_name(*run)));
-    write_remedies(html, {others, run->remedies.end()});
-  });
+  const PageSection section(html, "remedies", "Other remedies", fmt::format("For {}.", run_name(*run)));
+  write_remedies(html, {others, run->remedies.end()});
 }
 
 }  // namespace wavetank::reports

@@ -26,27 +26,29 @@ std::string minutes_beyond(const RecoveringYear& year, const OverLimit& one) {
 }
 
 void write_numbers(Html& html, std::initializer_list<std::string> cells) {
-  for (const std::string& cell : cells) html.element("td", {{"class", "number"}}, cell);
+  for (const std::string& cell : cells) write_number(html, cell);
 }
 
 void write_rows(Html& html, const RecoveringYear& year, const std::vector<OverLimit>& rows) {
-  for (size_t i = 0; i < std::min(rows.size(), kMostYearRows); ++i)
-    html.in("tr", {}, [&] {
-      const OverLimit& one = rows[i];
-      html.element("th", {{"scope", "row"}}, one.scenario->name);
-      write_numbers(
-          html, {for_people(*one.scenario->recovery_limit), for_people(Duration{std::llround(one.mean_total * 1e9)}),
-                 figure(year.failures(one)), minutes(year.time_of(one)), minutes_beyond(year, one)});
-    });
+  const PageTable table(html, {"Table of recovery time per year", "Recovery time per year, by scenario"},
+                        {text_columns({"Scenario"}), number_columns({"Limit", "Mean recovery", "Failures per year",
+                                                                     "Minutes per year", "Minutes over the limit"})});
+  for (size_t i = 0; i < std::min(rows.size(), kMostYearRows); ++i) {
+    const Element tr(html, "tr");
+    const OverLimit& one = rows[i];
+    html.element("th", {{"scope", "row"}}, one.scenario->name);
+    write_numbers(html,
+                  {for_people(*one.scenario->recovery_limit), for_people(Duration{std::llround(one.mean_total * 1e9)}),
+                   figure(year.failures(one)), minutes(year.time_of(one)), minutes_beyond(year, one)});
+  }
   if (rows.size() < 2) return;
   double failures = 0;
   for (const OverLimit& one : rows) failures += year.failures(one);
-  html.in("tr", {{"class", "total"}}, [&] {
-    html.element("th", {{"scope", "row"}},
-                 rows.size() > kMostYearRows ? fmt::format("All {}", rows.size()) : std::string("All"));
-    write_numbers(html,
-                  {"", "", figure(failures), minutes(year.recovering), year.over > 0 ? minutes(year.over) : "none"});
-  });
+  const Element tr(html, "tr", {{"class", "total"}});
+  html.element("th", {{"scope", "row"}},
+               rows.size() > kMostYearRows ? fmt::format("All {}", rows.size()) : std::string("All"));
+  write_numbers(html,
+                {"", "", figure(failures), minutes(year.recovering), year.over > 0 ? minutes(year.over) : "none"});
 }
 
 /// Who says how often something fails; scenarios of one cluster say the same.
@@ -61,17 +63,15 @@ void write_rates(Html& html, const std::vector<OverLimit>& rows) {
       same->second += ", " + one.scenario->name;
   }
   for (const auto& [words, names] : statements)
-    html.element("p", {{"class", "quiet"}},
-                 statements.size() == 1 ? fmt::format("Failure rate, as set in the scenarios: {}.", words)
-                                        : fmt::format("Failure rate of {}: {}.", names, words));
+    write_note(html, statements.size() == 1 ? fmt::format("Failure rate, as set in the scenarios: {}.", words)
+                                            : fmt::format("Failure rate of {}: {}.", names, words));
 }
 
 void write_example_rate(Html& html) {
-  html.in("p", {{"class", "quiet"}}, [&] {
-    html.text("These scenarios set no failure rate, so one failure a month is assumed. Add ");
-    html.element("code", "failures: {mtbf: …}");
-    html.text(" to a scenario to use your own rate.");
-  });
+  const Element p(html, "p", {{"class", "quiet"}});
+  html.text("These scenarios set no failure rate, so one failure a month is assumed. Add ");
+  html.element("code", "failures: {mtbf: …}");
+  html.text(" to a scenario to use your own rate.");
 }
 
 }  // namespace
@@ -85,38 +85,26 @@ void write_year(Html& html, const Contents& page) {
                            [&](const OverLimit& one) { return std::pair(year.over_of(one), year.time_of(one)); });
   const bool some_unharmed =
       std::ranges::any_of(rows, [](const OverLimit& one) { return one.failures > one.recoveries; });
-  html.in("section", {{"id", "year"}, {"aria-labelledby", "year-title"}}, [&] {
-    write_heading(html, "year", "Recovery time per year",
-                  fmt::format("Mean recovery time multiplied by the failure rate.{}{}",
-                              some_unharmed ? " A failure that needs no recovery counts as 0 s." : "",
-                              year.over > 0 ? " Parentheses show the 95 % confidence interval." : ""));
-    write_table(
-        html, "Table of recovery time per year", "Recovery time per year, by scenario",
-        [&] {
-          html.element("th", {{"scope", "col"}}, "Scenario");
-          for (const char* name :
-               {"Limit", "Mean recovery", "Failures per year", "Minutes per year", "Minutes over the limit"})
-            html.element("th", {{"scope", "col"}, {"class", "number"}}, name);
-        },
-        [&] { write_rows(html, year, rows); });
-    if (year.stated)
-      write_rates(html, rows);
-    else
-      write_example_rate(html);
-    const size_t silent = year.scenarios.size() - rows.size();
-    if (silent > 0)
-      html.element(
-          "p", {{"class", "quiet"}},
-          fmt::format("Excluded: {} without a failure rate (the key failures.mtbf).", counted(silent, "scenario")));
-    const auto kept = static_cast<uint64_t>(
-        std::ranges::count_if(over_limits(page.suite), [](const OverLimit& one) { return one.kept(); }));
-    if (kept > 0)
-      html.element("p", {{"class", "quiet"}},
-                   fmt::format("Excluded: {}, whose failure rate is unknown.", counted(kept, "reproducer")));
-    html.element("p", {{"class", "quiet not-on-paper"}},
-                 fmt::format("This estimate assumes that real failures resemble the faults in these runs.{}",
-                             processes_records(page.suite) ? " For a mix of failure kinds, use wavetank tune." : ""));
-  });
+  const PageSection section(html, "year", "Recovery time per year",
+                            fmt::format("Mean recovery time multiplied by the failure rate.{}{}",
+                                        some_unharmed ? " A failure that needs no recovery counts as 0 s." : "",
+                                        year.over > 0 ? " Parentheses show the 95 % confidence interval." : ""));
+  write_rows(html, year, rows);
+  if (year.stated)
+    write_rates(html, rows);
+  else
+    write_example_rate(html);
+  const size_t silent = year.scenarios.size() - rows.size();
+  if (silent > 0)
+    write_note(
+        html, fmt::format("Excluded: {} without a failure rate (the key failures.mtbf).", counted(silent, "scenario")));
+  const auto kept = static_cast<uint64_t>(
+      std::ranges::count_if(over_limits(page.suite), [](const OverLimit& one) { return one.kept(); }));
+  if (kept > 0)
+    write_note(html, fmt::format("Excluded: {}, whose failure rate is unknown.", counted(kept, "reproducer")));
+  html.element("p", {{"class", "quiet not-on-paper"}},
+               fmt::format("This estimate assumes that real failures resemble the faults in these runs.{}",
+                           processes_records(page.suite) ? " For a mix of failure kinds, use wavetank tune." : ""));
 }
 
 }  // namespace wavetank::reports

@@ -5,6 +5,7 @@
 #include <functional>
 
 #include "reports/ink.h"
+#include "reports/page/elements.h"
 #include "reports/verification/verification.h"
 #include "verify/result/text.h"
 #include "verify/result/timeline.h"
@@ -39,20 +40,18 @@ class TimelineLanes {
     int64_t most = 0;
     for (const Bucket& bucket : timeline_.buckets) most = std::max(most, value_of(bucket));
     if (most == 0) return;
-    html_.in("div", {{"class", "lane"}}, [&] {
-      html_.in("span", {{"class", "label"}}, [&] {
-        html_.text(label);
-        html_.element("span", {{"class", "summary"}}, "max " + text_of(most));
-      });
-      const std::string description = fmt::format("{} over time, at most {}", label, text_of(most));
-      html_.in("svg", {{"class", "strip tall"}, {"role", "img"}, {"aria-label", description}}, [&] {
-        for (const Bucket& bucket : timeline_.buckets)
-          if (const int64_t value = value_of(bucket); value > 0)
-            bar(bucket, static_cast<double>(value) / static_cast<double>(most), style, text_of(value));
-        for (const Time fault : faults_)
-          html_.empty("rect", {{"class", "fault-start"}, {"x", x_of(fault)}, {"width", "2"}, {"height", "100%"}});
-      });
+    const Element div(html_, "div", {{"class", "lane"}});
+    html_.in("span", {{"class", "label"}}, [&] {
+      html_.text(label);
+      html_.element("span", {{"class", "summary"}}, "max " + text_of(most));
     });
+    const std::string description = fmt::format("{} over time, at most {}", label, text_of(most));
+    const Element svg(html_, "svg", drawing("strip tall", description));
+    for (const Bucket& bucket : timeline_.buckets)
+      if (const int64_t value = value_of(bucket); value > 0)
+        bar(bucket, static_cast<double>(value) / static_cast<double>(most), style, text_of(value));
+    for (const Time fault : faults_)
+      html_.empty("rect", {{"class", "fault-start"}, {"x", x_of(fault)}, {"width", "2"}, {"height", "100%"}});
   }
 
   void axis() {
@@ -62,15 +61,13 @@ class TimelineLanes {
         std::ranges::find_if(kSteps, [&](int64_t seconds) { return length_ / (1_s * seconds) < 5; });
     const Duration step =
         fitting != std::end(kSteps) ? 1_s * *fitting : 1_min * 1440 * (length_ / (1_min * 1440) / 4 + 1);
-    html_.in("div", {{"class", "lane axis"}}, [&] {
-      html_.element("span", {{"class", "label"}}, "UTC");
-      html_.in("svg", {{"class", "strip"}, {"aria-hidden", "true"}}, [&] {
-        for (Time at{(begin_.ns / step.ns + 1) * step.ns}; at - begin_ < length_ - length_ / 20; at += step) {
-          html_.empty("line", {{"class", "tick"}, {"x1", x_of(at)}, {"x2", x_of(at)}, {"y1", "0"}, {"y2", "5"}});
-          html_.element("text", {{"x", x_of(at)}, {"y", "18"}, {"text-anchor", "middle"}}, clock_.text(at));
-        }
-      });
-    });
+    const Element div(html_, "div", {{"class", "lane axis"}});
+    html_.element("span", {{"class", "label"}}, "UTC");
+    const Element svg(html_, "svg", {{"class", "strip"}, {"aria-hidden", "true"}});
+    for (Time at{(begin_.ns / step.ns + 1) * step.ns}; at - begin_ < length_ - length_ / 20; at += step) {
+      html_.empty("line", {{"class", "tick"}, {"x1", x_of(at)}, {"x2", x_of(at)}, {"y1", "0"}, {"y2", "5"}});
+      html_.element("text", {{"x", x_of(at)}, {"y", "18"}, {"text-anchor", "middle"}}, clock_.text(at));
+    }
   }
 
  private:
@@ -103,8 +100,7 @@ class TimelineLanes {
 void write_timeline(Html& html, const verify::Verification& verification, const verify::OutputResult& output) {
   html.element("h3", "Timeline");
   if (output.timeline.buckets.empty()) {
-    html.element("p", {{"class", "quiet"}},
-                 "The records carry no times. Name their fields with --time and --written-at.");
+    write_note(html, "The records carry no times. Name their fields with --time and --written-at.");
     return;
   }
   const bool by_id = verification.method == verify::Method::kId;
@@ -126,14 +122,13 @@ void write_timeline(Html& html, const verify::Verification& verification, const 
           [](int64_t ns) { return for_people(Duration{ns}); });
     lanes.axis();
   });
-  html.element(
-      "p", {{"class", "quiet"}},
-      fmt::format("A bar covers {}. {} Output stands at its {}.{}", for_people(lanes.bar_width()),
-                  by_id ? "Lost and duplicated records stand at the time of their input."
-                        : "Rows that are missing or too small, and those that are repeated or too large, stand "
-                          "at the end of their window.",
-                  written ? "time of writing" : "Kafka timestamp, which may be its event time",
-                  verification.faults.empty() ? "" : " A vertical line marks each fault."));
+  write_note(html,
+             fmt::format("A bar covers {}. {} Output stands at its {}.{}", for_people(lanes.bar_width()),
+                         by_id ? "Lost and duplicated records stand at the time of their input."
+                               : "Rows that are missing or too small, and those that are repeated or too large, stand "
+                                 "at the end of their window.",
+                         written ? "time of writing" : "Kafka timestamp, which may be its event time",
+                         verification.faults.empty() ? "" : " A vertical line marks each fault."));
 }
 
 }  // namespace wavetank::reports

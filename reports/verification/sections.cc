@@ -18,31 +18,21 @@ using Cells = std::vector<std::string>;
 void write_text_list(Html& html, std::string_view title, const std::vector<std::string>& items) {
   if (items.empty()) return;
   html.element("h3", title);
-  html.in("ul", {{"class", "reasons"}}, [&] {
-    for (const std::string& item : items) html.element("li", item);
-  });
+  write_reason_list(html, items);
 }
 
 void write_text_table(Html& html, const std::string& title, const Cells& head, const std::vector<Cells>& rows) {
   if (rows.empty()) return;
   html.element("h3", title);
-  const auto write_head = [&] {
-    for (const std::string& cell : head) html.element("th", {{"scope", "col"}}, cell);
-  };
-  write_table(html, title, title, write_head, [&] {
-    for (const Cells& row : rows)
-      html.in("tr", {}, [&] {
-        for (const std::string& cell : row) html.element("td", cell);
-      });
-  });
+  const PageTable table(html, {title, title}, {text_columns(head)});
+  for (const Cells& row : rows) write_plain_row(html, row);
 }
 
 void write_figure(Html& html, std::string_view name, const std::string& figure, const std::string& note, bool bad) {
-  html.in("li", {{"class", bad ? "tile bad" : "tile"}}, [&] {
-    html.element("span", {{"class", "name"}}, name);
-    html.element("span", {{"class", "figure"}}, figure);
-    html.element("span", {{"class", "note"}}, note);
-  });
+  const Element li(html, "li", {{"class", bad ? "tile bad" : "tile"}});
+  html.element("span", {{"class", "name"}}, name);
+  html.element("span", {{"class", "figure"}}, figure);
+  html.element("span", {{"class", "note"}}, note);
 }
 
 void write_figures(Html& html, const verify::Verification& verification, const verify::OutputResult& output,
@@ -55,26 +45,25 @@ void write_figures(Html& html, const verify::Verification& verification, const v
     write_figure(html, name, grouped(number), allowed && number > 0 ? "allowed by the guarantee" : note,
                  failed && number > 0 && !allowed);
   };
-  html.in("ul", {{"class", "tiles"}, {"aria-label", "Key figures of " + scenario.name}}, [&] {
-    count(by_id ? "Lost" : "Missing", counts.lost, "of " + counted(counts.expected, unit),
-          output.guarantee == verify::Guarantee::kAtMostOnce);
-    count("Duplicated", counts.duplicated, counted(counts.extra_copies, "extra " + unit),
-          output.guarantee == verify::Guarantee::kAtLeastOnce);
-    count("Unexpected", counts.unexpected, "in the output only", false);
-    if (!output.compared.empty())
-      count(by_id ? "Changed" : "Wrong", counts.wrong(),
-            by_id ? "in a compared field"
-                  : fmt::format("{} too small, {} too large", grouped(counts.too_small), grouped(counts.too_large)),
-            false);
-    if (!scenario.consumer) return;
-    write_figure(html, "Output gap", gap_length(scenario.consumer->longest_gap), "the longest",
-                 violates(scenario, "output-gap"));
-    write_figure(html, "Latency p99", latency_p99(scenario.consumer->latency), "until written",
-                 violates(scenario, "latency-p99"));
-    if (scenario.recovery.episodes > 0)
-      write_figure(html, "Recovery", (scenario.recovery.censored > 0 ? "> " : "") + for_people(scenario.recovery.max),
-                   "until the latency was normal again", violates(scenario, "recovery-time"));
-  });
+  const Element ul(html, "ul", {{"class", "tiles"}, {"aria-label", "Key figures of " + scenario.name}});
+  count(by_id ? "Lost" : "Missing", counts.lost, "of " + counted(counts.expected, unit),
+        output.guarantee == verify::Guarantee::kAtMostOnce);
+  count("Duplicated", counts.duplicated, counted(counts.extra_copies, "extra " + unit),
+        output.guarantee == verify::Guarantee::kAtLeastOnce);
+  count("Unexpected", counts.unexpected, "in the output only", false);
+  if (!output.compared.empty())
+    count(by_id ? "Changed" : "Wrong", counts.wrong(),
+          by_id ? "in a compared field"
+                : fmt::format("{} too small, {} too large", grouped(counts.too_small), grouped(counts.too_large)),
+          false);
+  if (!scenario.consumer) return;
+  write_figure(html, "Output gap", gap_length(scenario.consumer->longest_gap), "the longest",
+               violates(scenario, "output-gap"));
+  write_figure(html, "Latency p99", latency_p99(scenario.consumer->latency), "until written",
+               violates(scenario, "latency-p99"));
+  if (scenario.recovery.episodes > 0)
+    write_figure(html, "Recovery", (scenario.recovery.censored > 0 ? "> " : "") + for_people(scenario.recovery.max),
+                 "until the latency was normal again", violates(scenario, "recovery-time"));
 }
 
 void write_problems(Html& html, const verify::OutputResult& output, const verify::Clock& clock) {
@@ -108,60 +97,47 @@ void write_output(Html& html, const Contents& contents, size_t index, const scen
   const verify::OutputResult& output = verification.outputs[index];
   const scenarios::ScenarioResult& scenario = contents.suite.scenarios[index];
   const std::string id = fmt::format("output-{}", index + 1);
-  html.in("section", {{"id", id}, {"aria-labelledby", id + "-title"}}, [&] {
-    write_heading(html, id, scenario.name, scenario.summary + ".");
-    write_figures(html, verification, output, scenario);
-    for (const faults::Finding& finding : run.findings)
-      if (!finding.advice.empty())
-        html.in("div", {{"class", "finding"}}, [&] { html.element("p", {{"class", "advice"}}, finding.advice); });
-    write_timeline(html, verification, output);
-    write_text_list(html, "Not a loss", counted_apart(verification, output));
-    write_text_list(html, "Caveats", run.caveats);
-    write_problems(html, output, verify::Clock(verification));
-  });
+  const PageSection section(html, id, scenario.name, scenario.summary + ".");
+  write_figures(html, verification, output, scenario);
+  for (const faults::Finding& finding : run.findings)
+    if (!finding.advice.empty())
+      html.in("div", {{"class", "finding"}}, [&] { html.element("p", {{"class", "advice"}}, finding.advice); });
+  write_timeline(html, verification, output);
+  write_text_list(html, "Not a loss", counted_apart(verification, output));
+  write_text_list(html, "Caveats", run.caveats);
+  write_problems(html, output, verify::Clock(verification));
 }
 
 void write_verification_facts(Html& html, const Contents& contents) {
   const verify::Verification& verification = *contents.verification;
-  const auto fact = [&](std::string_view name, const std::string& value) {
-    if (value.empty()) return;
-    html.in("div", {}, [&] {
-      html.element("dt", name);
-      html.element("dd", value);
-    });
-  };
-  html.in("dl", {{"class", "facts"}}, [&] {
-    for (const verify::SourceSummary& input : verification.inputs) fact("Input", source_text(input));
-    for (const verify::OutputResult& output : verification.outputs) fact("Output", source_text(output.source));
-    fact("Time of the data", verify::Clock(verification).span());
-    fact("Shard", contents.suite.shard);
-    fact("Verified on", contents.suite.date);
-    fact("Build", contents.suite.build.version);
+  const Element dl(html, "dl", {{"class", "facts"}});
+  for (const verify::SourceSummary& input : verification.inputs) write_fact(html, "Input", source_text(input));
+  for (const verify::OutputResult& output : verification.outputs)
+    write_fact(html, "Output", source_text(output.source));
+  write_fact(html, "Time of the data", verify::Clock(verification).span());
+  write_fact(html, "Shard", contents.suite.shard);
+  write_fact(html, "Verified on", contents.suite.date);
+  write_fact(html, "Build", contents.suite.build.version);
+}
+
+void write_verification_verdict(Html& html, const Contents& contents) {
+  const SuiteVerdict verdict = verdict_of(contents);
+  const std::string tone(verdict.tone);
+  const VerdictSection section(html);
+  write_verdict_title(html, tone, tone == "good" ? "✓" : tone == "bad" ? "✗" : "?", verdict.word);
+  html.in("div", {{"class", "in-short"}}, [&] {
+    for (const std::string& sentence : verification_summary(contents))
+      html.element("p", {{"class", "sentence"}}, sentence);
   });
+  write_verification_facts(html, contents);
+  write_note(html, "These results come from the records of a real pipeline, not from a simulation.");
+  write_copyable(html, contents.verification->command);
 }
 
 }  // namespace
 
 void write_verification(Html& html, const Contents& contents) {
-  const SuiteVerdict verdict = verdict_of(contents);
-  const std::string tone(verdict.tone);
-  html.in("section", {{"class", "verdict"}, {"id", "verdict"}, {"aria-labelledby", "verdict-title"}}, [&] {
-    html.in("h1", {{"id", "verdict-title"}, {"class", tone}}, [&] {
-      html.element("span", {{"class", "mark"}, {"aria-hidden", "true"}},
-                   tone == "good"  ? "✓"
-                   : tone == "bad" ? "✗"
-                                   : "?");
-      html.text(verdict.word);
-    });
-    html.in("div", {{"class", "in-short"}}, [&] {
-      for (const std::string& sentence : verification_summary(contents))
-        html.element("p", {{"class", "sentence"}}, sentence);
-    });
-    write_verification_facts(html, contents);
-    html.element("p", {{"class", "quiet"}},
-                 "These results come from the records of a real pipeline, not from a simulation.");
-    write_copyable(html, contents.verification->command);
-  });
+  write_verification_verdict(html, contents);
   for (size_t i = 0; i < contents.verification->outputs.size(); ++i)
     if (const scenarios::RunResult* run = run_of_output(contents.suite, i)) write_output(html, contents, i, *run);
   write_comparison(html, contents);

@@ -1,0 +1,134 @@
+// The markup that page.css and screen readers expect of each building block.
+#include "reports/page/elements.h"
+
+#include "reports/glossary.h"
+#include "reports/words.h"
+
+namespace wavetank::reports {
+namespace {
+
+Html::Attributes section_attributes(const std::string& id, bool on_paper) {
+  Html::Attributes attributes{{"id", id}};
+  if (!on_paper) attributes.push_back({"class", "not-on-paper"});
+  attributes.push_back({"aria-labelledby", id + "-title"});
+  return attributes;
+}
+
+void write_column_headers(Html& html, const std::vector<Columns>& columns) {
+  const Element thead(html, "thead");
+  const Element tr(html, "tr");
+  for (const Columns& group : columns) {
+    Html::Attributes attributes{{"scope", "col"}};
+    for (const Html::Attribute& attribute : group.attributes) attributes.push_back(attribute);
+    for (const std::string& name : group.names)
+      html.element("th", group.from_glossary ? explained(name, attributes) : attributes, name);
+  }
+}
+
+}  // namespace
+
+Html::Attributes explained(std::string_view text, Html::Attributes attributes) {
+  if (const Word* const word = find_word(text)) {
+    attributes.push_back({"title", std::string(word->meaning)});
+    attributes.push_back({"data-word", std::string(word->name())});
+  }
+  return attributes;
+}
+
+Html::Attributes drawing(const char* style, const std::string& label) {
+  return {{"class", style}, {"role", "img"}, {"aria-label", label}};
+}
+
+Html::Attributes scrolling(const std::string& label) {
+  return {{"class", "scroll"}, {"tabindex", "0"}, {"role", "region"}, {"aria-label", label}};
+}
+
+void write_heading(Html& html, const std::string& id, std::string_view title, std::string_view lead) {
+  html.element("h2", {{"id", id + "-title"}}, title);
+  if (!lead.empty()) html.element("p", {{"class", "lead"}}, lead);
+}
+
+PageSection::PageSection(Html& html, const std::string& id, std::string_view title, std::string_view lead,
+                         bool on_paper)
+    : Element(html, "section", section_attributes(id, on_paper)) {
+  write_heading(html, id, title, lead);
+}
+
+VerdictSection::VerdictSection(Html& html)
+    : Element(html, "section", {{"class", "verdict"}, {"id", "verdict"}, {"aria-labelledby", "verdict-title"}}) {}
+
+void write_verdict_title(Html& html, const std::string& style, std::string_view mark, std::string_view text,
+                         std::string_view but) {
+  const Element h1(html, "h1", {{"id", "verdict-title"}, {"class", style}});
+  html.element("span", {{"class", "mark"}, {"aria-hidden", "true"}}, mark);
+  html.text(text);
+  if (!but.empty()) html.element("span", {{"class", "but"}}, but);
+}
+
+Disclosure::Disclosure(Html& html, std::string_view summary) : Element(html, "details", {{"class", "alternative"}}) {
+  html.element("summary", summary);
+}
+
+Columns text_columns(std::vector<std::string> names) { return {std::move(names)}; }
+Columns number_columns(std::vector<std::string> names) { return {std::move(names), {{"class", "number"}}}; }
+Columns term_columns(std::vector<std::string> names) { return {std::move(names), {{"class", "number"}}, true}; }
+
+PageTable::PageTable(Html& html, const Options& options, const std::vector<Columns>& columns) {
+  if (!options.label.empty()) region_.emplace(html, "div", scrolling(options.label));
+  table_.emplace(html, "table", options.style ? Html::Attributes{{"class", options.style}} : Html::Attributes{});
+  html.element("caption", options.show_caption ? Html::Attributes{} : Html::Attributes{{"class", "hidden"}},
+               options.caption);
+  write_column_headers(html, columns);
+  body_.emplace(html, "tbody");
+}
+
+void PageTable::close() {
+  body_.reset();
+  table_.reset();
+  region_.reset();
+}
+
+void write_number(Html& html, std::string_view cell) { html.element("td", {{"class", "number"}}, cell); }
+
+void write_named_row(Html& html, const std::vector<std::string>& cells, const Html::Attributes& attributes) {
+  const Element tr(html, "tr");
+  html.element("th", {{"scope", "row"}}, cells.front());
+  for (size_t i = 1; i < cells.size(); ++i) html.element("td", attributes, cells[i]);
+}
+
+void write_number_row(Html& html, const std::vector<std::string>& cells) {
+  write_named_row(html, cells, {{"class", "number"}});
+}
+
+void write_plain_row(Html& html, const std::vector<std::string>& cells) {
+  const Element tr(html, "tr");
+  for (const std::string& cell : cells) html.element("td", cell);
+}
+
+void write_note(Html& html, std::string_view text) { html.element("p", {{"class", "quiet"}}, text); }
+
+void write_reason_list(Html& html, const std::vector<std::string>& items) {
+  if (items.empty()) return;
+  const Element ul(html, "ul", {{"class", "reasons"}});
+  for (const std::string& item : items) html.element("li", item);
+}
+
+void write_fact(Html& html, std::string_view name, std::string_view value) {
+  if (value.empty()) return;
+  const Element div(html, "div");
+  html.element("dt", name);
+  html.element("dd", value);
+}
+
+void write_copyable(Html& html, const std::string& text) {
+  const Element div(html, "div", {{"class", "command"}});
+  html.element("code", text);
+  html.element("button", {{"type", "button"}, {"class", "copy"}, {"hidden", ""}}, "Copy");
+}
+
+void write_copyable_lines(Html& html, const std::vector<std::string>& lines) {
+  const Element div(html, "div", {{"class", "lines"}});
+  write_copyable(html, joined(lines, "\n"));
+}
+
+}  // namespace wavetank::reports
