@@ -9,7 +9,7 @@ namespace wavetank::cli {
 /// Replaces the scenarios of `plan`. False if --only names no such failure, which is said on standard error.
 bool plan_usual_failures(const Request& request, Plan& plan);
 
-/// Lets the command that repeats each run of `suite` select that run's failure.
+/// Adds `--usual-failures --only ID` to the options of each run, so that its reproduce command selects its failure.
 void name_usual_failures(scenarios::SuiteResult& suite);
 
 }  // namespace wavetank::cli

@@ -63,9 +63,8 @@ std::string variants_json(const tuning::TunePlan& plan, const tuning::TuneOutcom
   table.interrupted = found.interrupted;
   table.exit_code = exit_code;
   table.recommendation = std::move(advice);
-  reports::JsonValue document = reports::parse_json(reports::to_json(table)).value();
-  std::get<reports::JsonValue::Object>(document.value)
-      .push_back({"tuning", reports::parse_json(reports::to_json(found)).value()});
+  reports::JsonValue document = reports::json_document(table);
+  std::get<reports::JsonValue::Object>(document.value).push_back({"tuning", reports::json_document(found)});
   return reports::to_text(document);
 }
 

@@ -71,7 +71,7 @@ reports::VariantRuns run_variant(PlannedVariant variant, scenarios::SuiteOptions
 }
 
 bool write_variant_files(const reports::VariantTable& table, const std::string& json, const std::string& html) {
-  const bool json_written = json.empty() || write_or_complain(json, reports::to_json(table));
+  const bool json_written = json.empty() || write_or_complain(json, reports::to_text(reports::json_document(table)));
   const bool html_written = html.empty() || write_or_complain(html, reports::html_page(table, version_line()));
   return json_written && html_written;
 }

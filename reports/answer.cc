@@ -223,8 +223,7 @@ Opening opening_of(const SuiteResult& suite) {
                                   ? setting_sentence(scenario.name, scenario.subject, run->real.has_value())
                                   : fmt::format("This is a {} of {} scenarios, of which {} passed.",
                                                 run->real ? "real run" : "simulation", suite.scenarios.size(), passed));
-  std::string cost = which_run(suite, *run, scenario) + cost_clause(*run, scenario) + ".";
-  cost.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(cost.front())));
+  std::string cost = capitalized(which_run(suite, *run, scenario) + cost_clause(*run, scenario) + ".");
   if (const std::string basis = basis_note(scenario.subject);
       !basis.empty() && !scenarios::has_no_result(run->outcome)) {
     cost += "*";

@@ -102,21 +102,14 @@ std::string comparison_table(const Comparison& comparison, const std::vector<std
   const Ink ink(color);
   std::vector<std::vector<std::string>> rows = {{"scenario", "failed runs", "recovery p50", "p99", "max"}};
   for (const ScenarioComparison& scenario : comparison.scenarios) rows.push_back(cells(scenario));
-  std::vector<size_t> widths(rows.front().size());
-  for (const auto& row : rows)
-    for (size_t i = 0; i < row.size(); ++i) widths[i] = std::max(widths[i], width_of(row[i]));
-  const auto line = [&](const std::vector<std::string>& row) {
-    std::string text;
-    for (size_t i = 0; i + 1 < row.size(); ++i) text += padded(row[i], widths[i]) + "  ";
-    return text + row.back();
-  };
+  const std::vector<size_t> widths = column_widths(rows);
 
   std::string text = ink.strong("Compared with the baseline") + "\n" + builds_and_settings(comparison, settings) + "\n";
-  text += ink.faint("  " + line(rows.front())) + "\n";
+  text += ink.faint("  " + aligned_row(rows.front(), widths)) + "\n";
   const std::vector<ComparisonNote> notes = comparison_notes(comparison);
   for (size_t i = 0; i < comparison.scenarios.size(); ++i) {
     const ScenarioComparison& scenario = comparison.scenarios[i];
-    text += fmt::format("{} {}\n", mark(scenario, ink), line(rows[i + 1]));
+    text += fmt::format("{} {}\n", mark(scenario, ink), aligned_row(rows[i + 1], widths));
     for (const ComparisonNote& note : notes)
       if (note.is_only_of(scenario)) text += note_line(note, ink);
   }

@@ -159,9 +159,7 @@ class FigureList {
   }
 
   void add_accounted(const AccountedCount& count) {
-    std::string name(count.label);
-    name.front() = static_cast<char>(name.front() - 'a' + 'A');
-    KeyFigure figure = count_figure(std::string(count.key), std::move(name),
+    KeyFigure figure = count_figure(std::string(count.key), capitalized(count.label),
                                     [&](const RunResult& run) { return accounting_of(run).*count.count; });
     judge_count(figure, count);
     figure.minor = figure.value == 0 && figure.tone().empty();

@@ -111,7 +111,8 @@ std::string gain_and_price(const Remedy& remedy) {
 
 std::string set_options(const Remedy& remedy) {
   std::string text;
-  for (const std::string& setting : remedy.settings) text += (text.empty() ? "--set " : " --set ") + for_shell(setting);
+  for (const std::string& setting : remedy.settings)
+    text += (text.empty() ? "--set " : " --set ") + escape::shell(setting);
   return text;
 }
 

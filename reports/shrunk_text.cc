@@ -6,6 +6,7 @@
 
 #include <algorithm>
 
+#include "env/escape.h"
 #include "env/program_name.h"
 #include "reports/words.h"
 
@@ -47,7 +48,7 @@ std::string smaller_text(const scenarios::SmallerSetting& setting) {
 
 std::string shrunk_command(const scenarios::RunResult& run) {
   if (!run.shrunk || run.shrunk->file.empty()) return {};
-  return program_command() + " run " + for_shell(run.shrunk->file) + (run.real ? " " + run.options : "");
+  return program_command() + " run " + escape::shell(run.shrunk->file) + (run.real ? " " + run.options : "");
 }
 
 std::string shrunk_lines(const scenarios::RunResult& run, size_t depth, const Ink& ink) {

@@ -9,6 +9,7 @@
 #include "env/escape.h"
 #include "reports/ink.h"
 #include "reports/sizing.h"
+#include "reports/tune_terminal.h"
 #include "reports/tune_text.h"
 #include "reports/words.h"
 #include "reports/wrapped.h"
@@ -22,15 +23,12 @@ using tuning::SizedSetup;
 using tuning::Sizing;
 using tuning::Unit;
 
-constexpr size_t kSizingColumns = 100;
 constexpr size_t kSizingChartCells = 60;
 
 class SizingReport {
  public:
   SizingReport(const Sizing& sizing, const TerminalOptions& options)
-      : sizing_(sizing),
-        ink_(options.color),
-        columns_(options.columns == 0 ? kSizingColumns : std::min(options.columns, kSizingColumns)) {}
+      : sizing_(sizing), ink_(options.color), columns_(options.width()) {}
 
   std::string render() && {
     if (!sizing_.answer.empty()) {
@@ -66,19 +64,10 @@ class SizingReport {
     if (!lines.empty()) section(title);
     for (const std::string& one : lines) text_ += fmt::format("  {}\n", escape::terminal(one));
   }
-  void table(const SizingTable& rows) {
-    std::vector<size_t> widths(rows.front().size());
-    for (const auto& row : rows)
-      for (size_t i = 0; i < row.size(); ++i) widths[i] = std::max(widths[i], width_of(row[i]));
-    for (const auto& row : rows) {
-      std::string text;
-      for (size_t i = 0; i < row.size(); ++i) text += "  " + padded(escape::terminal(row[i]), widths[i]);
-      text.erase(text.find_last_not_of(' ') + 1);
-      text_ += (&row == &rows.front()         ? ink_.faint(text)
-                : row.back().starts_with("→") ? ink_.strong(text)
-                                              : text) +
-               "\n";
-    }
+  void table(SizingTable rows) {
+    for (std::vector<std::string>& row : rows)
+      for (std::string& cell : row) cell = escape::terminal(cell);
+    text_ += candidate_lines(rows, "  ", ink_);
   }
 
   void answer() {

@@ -48,27 +48,6 @@ constexpr auto kDetails = std::to_array<RunDetail>({{},
                                                     {.items = 1, .caveats = 0, .phases = false, .bars = false}});
 constexpr RunDetail kFailingDetail{.items = 10};
 
-/// How a failing run ended.
-std::string outcome_word(const RunResult& run) {
-  switch (run.outcome) {
-    case Outcome::kCrashed:
-      return "CRASHED";
-    case Outcome::kTooSlow:
-      return "TOO SLOW";
-    case Outcome::kSetUpFailed:
-      return "SET-UP FAILED";
-    case Outcome::kNondeterministic:
-      return "NOT DETERMINISTIC";
-    case Outcome::kViolated:
-      return "FAILED";
-    case Outcome::kNotConverged:
-      return "DID NOT CONVERGE";
-    case Outcome::kHeld:
-      return "PASSED";
-  }
-  return "?";
-}
-
 std::string run_title(const RunResult& run, const Ink& ink) {
   return fmt::format("{}, seed {}", ink.strong(escape::terminal(run.scenario)), run.seed);
 }
@@ -302,7 +281,7 @@ std::string render_failure(const RunResult& run, const std::vector<std::string>&
                            const TerminalOptions& options) {
   constexpr size_t kDepth = 2;
   const Ink ink(options.color);
-  std::string text = fmt::format("{}: {}\n", run_title(run, ink), ink.bad(outcome_word(run)));
+  std::string text = fmt::format("{}: {}\n", run_title(run, ink), ink.bad(in_capitals(outcome_text(run))));
   text += indented_lines(run.trouble, kDepth) + violations_text(run, options, kDepth);
   if (options.verbose) text += story_section(run, options, kDepth);
   if (options.verbose || options.all_timeline) text += timeline_section(run, options, kDepth);

@@ -1,34 +1,47 @@
-// A tuning as JSON, by the description of its structs.
+// A tuning or a sizing as JSON, by the description of its structs.
 #include "reports/tune_json.h"
 
 #include "reports/described_json.h"
 #include "reports/json_schema.h"
+#include "reports/sizing.h"
 
 namespace wavetank::reports {
+namespace {
 
-using tuning::Tuning;
-
-std::string to_json(const Tuning& tuning) {
-  JsonValue document = as_json(tuning);
+JsonValue with_schema(const JsonSchema& schema, JsonValue document) {
   auto& members = std::get<JsonValue::Object>(document.value);
-  members.insert(members.begin(), {"schema", {kTuningSchema.name()}});
-  return to_text(document);
+  members.insert(members.begin(), {"schema", {schema.name()}});
+  return document;
 }
 
-Result<Tuning> read_tuning(const JsonValue& document) {
-  if (const Result<void> known = kTuningSchema.check(document); !known) return tl::unexpected(known.error());
-  Tuning tuning;
+template <class Found>
+Result<Found> read_with_schema(const JsonSchema& schema, const JsonValue& document) {
+  if (const Result<void> known = schema.check(document); !known) return tl::unexpected(known.error());
+  Found found;
   JsonReading reading;
-  reading.read(document, tuning);
+  reading.read(document, found);
   if (!reading.ok()) return make_error(ErrorCode::kInvalid, reading.trouble());
-  if (tuning.recommendation.given && tuning.recommendation.candidate >= tuning.candidates.size())
-    return make_error(ErrorCode::kInvalid, "recommendation.candidate: the file has no such candidate");
-  return tuning;
+  return found;
 }
 
-Result<Tuning> read_tuning(std::string_view json) {
-  const Result<JsonValue> document = parse_json(json);
-  return document ? read_tuning(*document) : tl::unexpected(document.error());
+}  // namespace
+
+JsonValue json_document(const tuning::Tuning& tuning) { return with_schema(kTuningSchema, as_json(tuning)); }
+std::string to_json(const tuning::Tuning& tuning) { return to_text(json_document(tuning)); }
+std::string to_json(const tuning::Sizing& sizing) { return to_text(with_schema(kSizingSchema, as_json(sizing))); }
+
+Result<tuning::Tuning> read_tuning(const JsonValue& document) {
+  Result<tuning::Tuning> found = read_with_schema<tuning::Tuning>(kTuningSchema, document);
+  if (found && found->recommendation.given && found->recommendation.candidate >= found->candidates.size())
+    return make_error(ErrorCode::kInvalid, "recommendation.candidate: the file has no such candidate");
+  return found;
+}
+
+Result<tuning::Sizing> read_sizing(const JsonValue& document) {
+  Result<tuning::Sizing> found = read_with_schema<tuning::Sizing>(kSizingSchema, document);
+  if (found && (found->recommended >= found->setups.size() || found->closest >= found->setups.size()))
+    return make_error(ErrorCode::kInvalid, "recommended or closest: the file has no such setup");
+  return found;
 }
 
 }  // namespace wavetank::reports

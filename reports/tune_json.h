@@ -2,7 +2,6 @@
 #pragma once
 
 #include <string>
-#include <string_view>
 
 #include "reports/json_value.h"
 #include "tuning/result/result.h"
@@ -10,11 +9,11 @@
 
 namespace wavetank::reports {
 
-/// Members are those of tuning/result/result.h, written as reports/described_json.h says. Ends in a newline.
+/// Members are those of tuning/result/result.h, written as reports/described_json.h says.
+JsonValue json_document(const tuning::Tuning& tuning);
 std::string to_json(const tuning::Tuning& tuning);
 
-/// Reads what to_json() wrote. Fails when `json` is something else; the message says what and where.
+/// Reads what to_json() wrote. Fails when `document` is something else; the message says what and where.
 Result<tuning::Tuning> read_tuning(const JsonValue& document);
-Result<tuning::Tuning> read_tuning(std::string_view json);
 
 }  // namespace wavetank::reports

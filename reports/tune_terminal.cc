@@ -25,7 +25,6 @@ using tuning::SensitivityRow;
 using tuning::Tuning;
 using tuning::Unit;
 
-constexpr size_t kTuningColumns = 100;
 /// Columns that give way until the table fits, the first ones first.
 constexpr std::string_view kOptionalColumns[] = {"overhead", "downtime", "latency p99", "recovery p50 / max"};
 /// Columns that only the verbose table has.
@@ -64,31 +63,13 @@ class CandidateTable {
       if (std::ssize(row) > column) row.erase(row.begin() + column);
   }
   size_t width() const {
-    const std::vector<size_t> all = widths();
+    const std::vector<size_t> all = column_widths(rows_);
     return std::accumulate(all.begin(), all.end(), 2 * (all.size() - 1));
   }
-  std::string text(const Ink& ink) const {
-    const std::vector<size_t> all = widths();
-    std::string text;
-    for (const Row& row : rows_) {
-      std::string line;
-      for (size_t i = 0; i < row.size(); ++i) line += (i == 0 ? "" : "  ") + padded(row[i], all[i]);
-      line.erase(line.find_last_not_of(' ') + 1);
-      if (&row == &rows_.front()) line = ink.faint(line);
-      text += (row.front() == "→" ? ink.strong(line) : line) + "\n";
-    }
-    return text;
-  }
+  std::string text(const Ink& ink) const { return candidate_lines(rows_, "", ink); }
 
  private:
   using Row = std::vector<std::string>;
-
-  std::vector<size_t> widths() const {
-    std::vector<size_t> all(rows_.front().size(), 1);
-    for (const Row& row : rows_)
-      for (size_t i = 0; i < row.size(); ++i) all[i] = std::max(all[i], width_of(row[i]));
-    return all;
-  }
 
   size_t leading_;
   std::vector<Row> rows_;
@@ -127,7 +108,7 @@ class TuningReport {
         recommendation_(tuning.recommendation),
         ink_(options.color),
         verbose_(options.verbose),
-        columns_(options.columns == 0 ? kTuningColumns : std::min(options.columns, kTuningColumns)) {}
+        columns_(options.width()) {}
 
   std::string render() && {
     if (!tuning_.answer.empty()) line(in_one_line(tuning_.answer) + "\n");
@@ -274,6 +255,17 @@ class TuningReport {
 };
 
 }  // namespace
+
+std::string candidate_lines(const std::vector<std::vector<std::string>>& rows, const std::string& indent,
+                            const Ink& ink) {
+  const std::vector<size_t> widths = column_widths(rows);
+  std::string text = ink.faint(indent + aligned_row(rows.front(), widths)) + "\n";
+  for (size_t i = 1; i < rows.size(); ++i) {
+    const std::string line = indent + aligned_row(rows[i], widths);
+    text += (rows[i].front() == "→" || rows[i].back().starts_with("→") ? ink.strong(line) : line) + "\n";
+  }
+  return text;
+}
 
 std::string render_tuning(const Tuning& tuning, const TerminalOptions& options) {
   return TuningReport(tuning, options).render();

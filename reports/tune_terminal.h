@@ -2,7 +2,9 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
+#include "reports/ink.h"
 #include "reports/terminal.h"
 #include "tuning/result/result.h"
 
@@ -11,5 +13,10 @@ namespace wavetank::reports {
 /// The table of candidates, the recommendation, its sensitivity, and only then the lines to paste. Sentences are
 /// wrapped at the terminal's width, and at 100 columns at most; the table and the lines to paste never are.
 std::string render_tuning(const tuning::Tuning& tuning, const TerminalOptions& options);
+
+/// The table of a tuning's candidates or a sizing's setups, header first. A row that begins or ends with the mark "→"
+/// is bold.
+std::string candidate_lines(const std::vector<std::vector<std::string>>& rows, const std::string& indent,
+                            const Ink& ink);
 
 }  // namespace wavetank::reports

@@ -274,9 +274,7 @@ std::string figure_label(std::string_view name) {
     if (kind.name == name) return std::string(kind.label);
   name.remove_prefix(name.find('.') + 1);
   const std::optional<Resource> resource = resource_of(name);
-  std::string label = resource ? resource->name : std::string(name);
-  if (!label.empty()) label.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(label.front())));
-  return label;
+  return capitalized(resource ? resource->name : name);
 }
 
 MeanEstimate estimate_mean(const std::vector<double>& values) {

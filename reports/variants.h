@@ -138,7 +138,7 @@ std::vector<std::string> recommendation_sentences(const VariantTable& table);
 std::string render_variants(const VariantTable& table, bool color, size_t columns);
 
 inline constexpr JsonSchema kVariantsSchema{"wavetank.variants", 1, "wavetank compare --json FILE"};
-std::string to_json(const VariantTable& table);
+JsonValue json_document(const VariantTable& table);
 /// The error names the member that is wrong.
 Result<VariantTable> read_variants(const JsonValue& document);
 

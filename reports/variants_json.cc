@@ -2,7 +2,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cctype>
 #include <cmath>
 
 #include "reports/described_json.h"
@@ -127,7 +126,7 @@ class VariantsReading {
     require(!variant.verdict.empty(), "verdict", "this required member is missing");
     if (variant.verdict.empty()) return;
     variant.tone = variant.verdict == "passed" ? "good" : variant.verdict == "failed" ? "bad" : "doubt";
-    variant.verdict.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(variant.verdict.front())));
+    variant.verdict = capitalized(variant.verdict);
     visit_stored(variant, [&](const char* name, auto& value) { member(json, name, value); });
     for (const JsonMember& phase : members_of(json, "phase_seconds", 20)) {
       double seconds = 0;
@@ -184,19 +183,19 @@ class VariantsReading {
 
 }  // namespace
 
-std::string to_json(const VariantTable& table) {
+JsonValue json_document(const VariantTable& table) {
   JsonValue::List variants;
   for (size_t i = 0; i < table.variants.size(); ++i) variants.push_back(variant_json(table, i));
-  return to_text({JsonValue::Object{{"schema", as_json(kVariantsSchema.name())},
-                                    {"scenario", as_json(table.scenario)},
-                                    {"runs_per_variant", as_json(table.seeds)},
-                                    {"interrupted", as_json(table.interrupted)},
-                                    {"planned", as_json(table.planned)},
-                                    {"exit_code", as_json(table.exit_code)},
-                                    {"answer", as_json(opening_of(table).lines())},
-                                    {"unequal_conditions", as_json(table.unequal)},
-                                    {"variants", {std::move(variants)}},
-                                    {"recommendation", recommendation_json(table)}}});
+  return {JsonValue::Object{{"schema", as_json(kVariantsSchema.name())},
+                            {"scenario", as_json(table.scenario)},
+                            {"runs_per_variant", as_json(table.seeds)},
+                            {"interrupted", as_json(table.interrupted)},
+                            {"planned", as_json(table.planned)},
+                            {"exit_code", as_json(table.exit_code)},
+                            {"answer", as_json(opening_of(table).lines())},
+                            {"unequal_conditions", as_json(table.unequal)},
+                            {"variants", {std::move(variants)}},
+                            {"recommendation", recommendation_json(table)}}};
 }
 
 Result<VariantTable> read_variants(const JsonValue& document) {

@@ -91,8 +91,6 @@ bool failing(const scenarios::SuiteResult& suite, const scenarios::RunResult& ru
   return scenarios::is_failure(run, scenario ? scenario->expected_violations : std::vector<std::string>{});
 }
 
-std::string for_shell(const std::string& word) { return escape::shell(word); }
-
 std::string reproduce_command(const scenarios::RunResult& run, const std::vector<std::string>& settings) {
   if (!run.command.empty()) return run.command;
   std::string command = fmt::format("{} run {} --seed {}", program_command(), escape::shell(run.path), run.seed);
@@ -105,14 +103,32 @@ std::string quantile_cell(uint32_t percent, uint64_t recoveries, const std::stri
   return scenarios::is_maximum(percent, recoveries) ? "too few runs" : length;
 }
 
+std::string outcome_text(const scenarios::RunResult& run) {
+  switch (run.outcome) {
+    case scenarios::Outcome::kCrashed:
+      return "crashed";
+    case scenarios::Outcome::kTooSlow:
+      return "too slow";
+    case scenarios::Outcome::kSetUpFailed:
+      return "set-up failed";
+    case scenarios::Outcome::kNondeterministic:
+      return "not deterministic";
+    case scenarios::Outcome::kViolated:
+      return "failed";
+    case scenarios::Outcome::kNotConverged:
+      return "did not converge";
+    case scenarios::Outcome::kHeld:
+      return "passed";
+  }
+  return "?";
+}
+
 std::string headline(const scenarios::RunResult& run) {
   if (!run.trouble.empty()) return first_line(run.trouble);
   for (const faults::Finding& finding : run.findings)
     if (finding.verdict == faults::Verdict::kViolated) return fmt::format("{}: {}", finding.invariant, finding.summary);
   return std::string(name_of(run.outcome));
 }
-
-std::string valid_utf8(std::string_view text) { return escape::valid_utf8(text); }
 
 std::string printable(std::string_view text) {
   std::string clean;
@@ -126,10 +142,13 @@ std::string printable(std::string_view text) {
 std::string first_line(std::string_view text) { return std::string(text.substr(0, text.find('\n'))); }
 
 std::string capitalized(std::string_view text) {
-  std::string result(text);
-  if (!text.empty() && text.front() >= 'a' && text.front() <= 'z')
-    result.front() = static_cast<char>(text.front() - 'a' + 'A');
-  return result;
+  return text.empty() ? std::string() : in_capitals(text.substr(0, 1)).append(text.substr(1));
+}
+
+std::string in_capitals(std::string_view text) {
+  std::string capitals;
+  for (const char c : text) capitals += c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c;
+  return capitals;
 }
 
 std::string joined(const std::vector<std::string>& texts, std::string_view separator) {
@@ -143,6 +162,20 @@ size_t width_of(std::string_view text) {
 
 std::string padded(const std::string& text, size_t width) {
   return text + std::string(width - std::min(width_of(text), width), ' ');
+}
+
+std::vector<size_t> column_widths(const std::vector<std::vector<std::string>>& rows) {
+  std::vector<size_t> widths(rows.front().size(), 1);
+  for (const std::vector<std::string>& row : rows)
+    for (size_t i = 0; i < row.size(); ++i) widths[i] = std::max(widths[i], width_of(row[i]));
+  return widths;
+}
+
+std::string aligned_row(const std::vector<std::string>& cells, const std::vector<size_t>& widths) {
+  std::string line;
+  for (size_t i = 0; i < cells.size(); ++i) line += padded(cells[i], widths[i] + 2);
+  line.erase(line.find_last_not_of(' ') + 1);
+  return line;
 }
 
 }  // namespace wavetank::reports

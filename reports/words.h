@@ -19,6 +19,7 @@ std::string in_small_letters(std::string_view words);
 
 /// `text` with its first letter in upper case.
 std::string capitalized(std::string_view text);
+std::string in_capitals(std::string_view text);
 std::string joined(const std::vector<std::string>& texts, std::string_view separator = ", ");
 
 /// The name of a described enumerator: kNotConverged is "not_converged".
@@ -31,9 +32,6 @@ requires boost::describe::has_describe_enumerators<E>::value std::string_view na
 const scenarios::ScenarioResult* scenario_of(const scenarios::SuiteResult& suite, const scenarios::RunResult& run);
 /// Whether `run` counts against its scenario.
 bool failing(const scenarios::SuiteResult& suite, const scenarios::RunResult& run);
-
-/// `word` as a shell takes it: in single quotes, where it must be.
-std::string for_shell(const std::string& word);
 
 /// Whether any system of the suite processes records, so that figures about records, output and latency apply.
 bool processes_records(const scenarios::SuiteResult& suite);
@@ -60,11 +58,11 @@ std::string reproduce_command(const scenarios::RunResult& run, const std::vector
 /// maximum.
 std::string quantile_cell(uint32_t percent, uint64_t recoveries, const std::string& length);
 
+/// "passed", "did not converge".
+std::string outcome_text(const scenarios::RunResult& run);
 /// Why `run` failed, in a line: what is violated, or how it died.
 std::string headline(const scenarios::RunResult& run);
 
-/// `text` with every byte that is not part of a well-formed UTF-8 character replaced by U+FFFD.
-std::string valid_utf8(std::string_view text);
 /// Text of several lines: escape::terminal, except that tabs and newlines stay. Safe in XML.
 std::string printable(std::string_view text);
 std::string first_line(std::string_view text);
@@ -73,5 +71,9 @@ std::string first_line(std::string_view text);
 size_t width_of(std::string_view text);
 /// `text` with blanks after it up to that width.
 std::string padded(const std::string& text, size_t width);
+/// The width of each column of a table. No row may be longer than the first.
+std::vector<size_t> column_widths(const std::vector<std::vector<std::string>>& rows);
+/// The cells padded to `widths`, with two spaces between them and none at the end.
+std::string aligned_row(const std::vector<std::string>& cells, const std::vector<size_t>& widths);
 
 }  // namespace wavetank::reports

@@ -18,26 +18,6 @@ constexpr size_t kMostSeeds = 40;
 constexpr size_t kWitnesses = 5;
 constexpr size_t kStoryLines = 60;
 
-std::string outcome_text(const RunResult& run) {
-  switch (run.outcome) {
-    case scenarios::Outcome::kCrashed:
-      return "crashed";
-    case scenarios::Outcome::kTooSlow:
-      return "too slow";
-    case scenarios::Outcome::kSetUpFailed:
-      return "set-up failed";
-    case scenarios::Outcome::kNondeterministic:
-      return "not deterministic";
-    case scenarios::Outcome::kViolated:
-      return "failed";
-    case scenarios::Outcome::kNotConverged:
-      return "did not converge";
-    case scenarios::Outcome::kHeld:
-      return "passed";
-  }
-  return "?";
-}
-
 void write_finding(Html& html, const faults::Finding& finding) {
   const Element div(html, "div", {{"class", "finding"}});
   html.in("p", {}, [&] {

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "env/escape.h"
 #include "reports/words.h"
 #include "tests/reports/example_suite.h"
 
@@ -112,14 +113,14 @@ TEST(Words, a_quantile_of_too_few_runs_is_not_shown) {
 }
 
 TEST(Words, bytes_that_are_no_utf8_are_replaced_and_the_rest_is_kept) {
-  EXPECT_EQ(valid_utf8("grün ✓ 🌊"), "grün ✓ 🌊");
-  EXPECT_EQ(valid_utf8("a\xff"
-                       "b"),
+  EXPECT_EQ(escape::valid_utf8("grün ✓ 🌊"), "grün ✓ 🌊");
+  EXPECT_EQ(escape::valid_utf8("a\xff"
+                               "b"),
             "a\xEF\xBF\xBD"
             "b");
-  EXPECT_EQ(valid_utf8("\xe2\x9c"), "\xEF\xBF\xBD\xEF\xBF\xBD");
-  EXPECT_EQ(valid_utf8("\xed\xa0\x80").find("\xed"), std::string::npos) << "a surrogate is no character";
-  EXPECT_EQ(valid_utf8("\xc0\x80").find("\xc0"), std::string::npos) << "neither is an overlong zero";
+  EXPECT_EQ(escape::valid_utf8("\xe2\x9c"), "\xEF\xBF\xBD\xEF\xBF\xBD");
+  EXPECT_EQ(escape::valid_utf8("\xed\xa0\x80").find("\xed"), std::string::npos) << "a surrogate is no character";
+  EXPECT_EQ(escape::valid_utf8("\xc0\x80").find("\xc0"), std::string::npos) << "neither is an overlong zero";
   EXPECT_EQ(printable("tab\tline\nbell\x07"), "tab\tline\nbell\\x07");
 }
 

@@ -220,7 +220,7 @@ TEST(TuneReport, what_was_not_measured_is_no_figure_anywhere) {
 
 TEST(TuneJson, what_is_written_reads_back_as_the_same) {
   const std::string text = to_json(example_tuning());
-  const Result<tuning::Tuning> read = read_tuning(text);
+  const Result<tuning::Tuning> read = read_tuning(parse_json(text).value());
   ASSERT_TRUE(read) << read.error().message;
   EXPECT_EQ(to_json(*read), text);
   EXPECT_EQ(read->seed, example_tuning().seed);
@@ -229,8 +229,8 @@ TEST(TuneJson, what_is_written_reads_back_as_the_same) {
 }
 
 TEST(TuneJson, something_else_is_refused) {
-  EXPECT_FALSE(read_tuning("{"));
-  const Result<tuning::Tuning> other = read_tuning("{\"schema\": \"wavetank.results/1\"}");
+  EXPECT_FALSE(read_tuning(JsonValue{}));
+  const Result<tuning::Tuning> other = read_tuning(parse_json(R"({"schema": "wavetank.results/1"})").value());
   ASSERT_FALSE(other);
   EXPECT_NE(other.error().message.find("wavetank tune"), std::string::npos);
 }
