@@ -15,33 +15,25 @@ constexpr const char* kPaths = "Scenario files, directories, or names from `wave
 
 void add_choice(CLI::App& command, Request& request) {
   command.add_option("PATH", request.paths, kPaths)->type_name("");
-  command.add_option("--tag", request.tags, "Select scenarios with this tag; repeat to match any of several")
-      ->type_name("TAG")
-      ->allow_extra_args(false);
-  command
-      .add_option("--filter", request.filters, "Select scenarios whose name matches; repeat to match any of several")
-      ->type_name("GLOB")
-      ->allow_extra_args(false);
+  add_repeatable(command, "--tag", request.tags, "TAG",
+                 "Select scenarios with this tag; repeat to match any of several");
+  add_repeatable(command, "--filter", request.filters, "GLOB",
+                 "Select scenarios whose name matches; repeat to match any of several");
 }
 
 void add_shard(CLI::App& command, std::string& shard) {
-  command
-      .add_option("--shard", shard,
-                  "Run one shard of the work, such as 2/4. `auto` reads it from Bazel, Slurm, GitLab, CircleCI or "
-                  "Buildkite; use auto/4 in a Kubernetes Indexed Job. `wavetank report` merges the results")
-      ->type_name("2/4|auto");
+  add_text(command, "--shard", shard, "2/4|auto",
+           "Run one shard of the work, such as 2/4. `auto` reads it from Bazel, Slurm, GitLab, CircleCI or "
+           "Buildkite; use auto/4 in a Kubernetes Indexed Job. `wavetank report` merges the results");
 }
 
 void describe_run(CLI::App& run, Request& request, OptionTexts& texts) {
   add_choice(run, request);
-  run.add_option("--seed", texts.seed, "Run with this seed (default: 1)")->type_name("S");
-  run.add_option("--seeds", texts.seeds, "Run with seeds 1 to N, or with a range of seeds")->type_name("N|A..B");
-  run.add_option("--failed", request.failed,
-                 "Rerun the failures in this --json results file, with the same --set values")
-      ->type_name("FILE");
-  run.add_option("-j,--jobs", request.jobs, "Number of parallel runs (default: one per CPU)")
-      ->type_name("N")
-      ->check(CLI::Range(0u, 1024u).description(""));
+  add_text(run, "--seed", texts.seed, "S", "Run with this seed (default: 1)");
+  add_text(run, "--seeds", texts.seeds, "N|A..B", "Run with seeds 1 to N, or with a range of seeds");
+  add_text(run, "--failed", request.failed, "FILE",
+           "Rerun the failures in this --json results file, with the same --set values");
+  add_jobs(run, request, "Number of parallel runs (default: one per CPU)");
   add_shard(run, texts.shard);
   add_settings(run, request);
   run.add_flag(
@@ -56,23 +48,20 @@ void describe_run(CLI::App& run, Request& request, OptionTexts& texts) {
                "For reproducers: time each fault from the engine event it followed, not by the clock");
   run.add_flag("--remedies", request.remedies,
                "Repeat the worst run of each scenario with each remedy, and rank the remedies by what they gain");
-  run.add_option("--check-determinism", texts.check_determinism,
-                 "Repeat this share of the runs, such as 5%, in another process and compare digests")
-      ->type_name("SHARE");
+  add_text(run, "--check-determinism", texts.check_determinism, "SHARE",
+           "Repeat this share of the runs, such as 5%, in another process and compare digests");
   run.add_flag("--digest-payloads", request.digest_payloads,
                "Also compute a digest of all message contents for --json (implied by --check-determinism)");
-  run.add_option("--probe", texts.probe,
-                 "Test retained checkpoints by restoring them in a copy of the simulation. restore: at one point of "
-                 "every run; restore=all: at every checkpoint, commit and store change; restore=20%: in that share "
-                 "of the runs (default: 10%); none: never")
-      ->type_name("restore|restore=all|restore=SHARE|none");
+  add_text(run, "--probe", texts.probe, "restore|restore=all|restore=SHARE|none",
+           "Test retained checkpoints by restoring them in a copy of the simulation. restore: at one point of "
+           "every run; restore=all: at every checkpoint, commit and store change; restore=20%: in that share "
+           "of the runs (default: 10%); none: never");
   add_documents(run, request);
   add_baseline(run, request, texts.results);
-  run.add_option("--format", texts.format, "github also prints annotations and writes a summary to GITHUB_STEP_SUMMARY")
-      ->type_name("human|github");
-  run.add_option("--failures", request.failures,
-                 "Write a reproducer for each failing run to this directory (default: wavetank-failures; '' for none)")
-      ->type_name("DIR");
+  add_text(run, "--format", texts.format, "human|github",
+           "github also prints annotations and writes a summary to GITHUB_STEP_SUMMARY");
+  add_text(run, "--failures", request.failures, "DIR",
+           "Write a reproducer for each failing run to this directory (default: wavetank-failures; '' for none)");
   run.add_flag(
          "--shrink{auto}", request.shrink.budget,
          "Shrink one run per scenario and kind of failure, for at most TIME each (default: 60s; with --real, 10min)")
@@ -80,15 +69,13 @@ void describe_run(CLI::App& run, Request& request, OptionTexts& texts) {
   add_output(run, "--trace", request.trace, "Write a trace of every event (one scenario and one seed only)");
   add_output(run, "--rows", request.rows, "Write the committed output as CSV (one scenario and one seed only)");
   run.add_option("--max-fail", request.max_fail, "Stop starting new runs after N failures")->type_name("N");
-  run.add_option("--timeout", request.timeout,
-                 "Abort a run after this much wall-clock time (default: 10 times its estimated CPU time, at least 2m "
-                 "of CPU time)")
-      ->type_name("TIME");
+  add_text(run, "--timeout", request.timeout, "TIME",
+           "Abort a run after this much wall-clock time (default: 10 times its estimated CPU time, at least 2m "
+           "of CPU time)");
   add_verbose(run, request);
   run.add_flag("--timeline", request.timeline, "Show the full timeline of the run, step by step");
-  run.add_option("--profile", texts.profile,
-                 "ci prints plain lines without colours or live progress (default: ci if $CI is set)")
-      ->type_name("local|ci");
+  add_text(run, "--profile", texts.profile, "local|ci",
+           "ci prints plain lines without colours or live progress (default: ci if $CI is set)");
   run.add_flag_callback(
       "--no-fork", [&request] { request.fork = false; }, "Run sequentially in this process, for use with a debugger");
   add_from_start(run, request);
@@ -118,12 +105,12 @@ void describe_run(CLI::App& run, Request& request, OptionTexts& texts) {
 }
 
 void describe_replay(CLI::App& replay, Request& request, OptionTexts& texts) {
-  replay.add_option("PATH", request.paths, "A scenario file or a name from `wavetank list`")->required()->type_name("");
-  replay.add_option("--seed", texts.seed, "Replay the run with this seed (default: 1, or a real run's recorded one)")
-      ->type_name("S");
+  add_required_paths(replay, "PATH", request, "A scenario file or a name from `wavetank list`");
+  add_text(replay, "--seed", texts.seed, "S",
+           "Replay the run with this seed (default: 1, or a real run's recorded one)");
   add_settings(replay, request);
-  replay.add_option("--until", request.replay.until, "Stop at this time, or after the nth occurrence of this event")
-      ->type_name("TIME|EVENT[/PHASE][:NTH]");
+  add_text(replay, "--until", request.replay.until, "TIME|EVENT[/PHASE][:NTH]",
+           "Stop at this time, or after the nth occurrence of this event");
   replay.add_flag("--step", request.replay.step,
                   "Then step through the events interactively; type `help` for the commands");
   replay.footer(
@@ -146,8 +133,8 @@ void describe_replay(CLI::App& replay, Request& request, OptionTexts& texts) {
 void describe_reading(CLI::App& validate, CLI::App& list, CLI::App& explain, CLI::App& diff, Request& request,
                       OptionTexts& texts) {
   add_choice(validate, request);
-  validate.add_option("--format", texts.format, "Output format; github prints annotations for a pull request")
-      ->type_name("human|json|github");
+  add_text(validate, "--format", texts.format, "human|json|github",
+           "Output format; github prints annotations for a pull request");
   add_settings(validate, request);
   validate.footer(
       "Examples:\n"
@@ -180,9 +167,7 @@ void describe_reading(CLI::App& validate, CLI::App& list, CLI::App& explain, CLI
       "  wavetank explain checkpoint.completed\n"
       "  wavetank explain consistent-cut\n"
       "  wavetank explain vacuous");
-  diff.add_option("TRACE", request.paths, "Two trace files written by `wavetank run --trace`")
-      ->required()
-      ->type_name("");
+  add_required_paths(diff, "TRACE", request, "Two trace files written by `wavetank run --trace`");
   diff.footer(
       "Examples:\n"
       "  wavetank diff before.jsonl after.jsonl\n"
@@ -207,10 +192,25 @@ void add_extra_commands(CLI::App& app, const CLI::App& previous, Request& reques
 
 }  // namespace
 
+void add_text(CLI::App& command, const char* name, std::string& value, const char* type, const std::string& help) {
+  command.add_option(name, value, help)->type_name(type);
+}
+
+void add_repeatable(CLI::App& command, const char* name, std::vector<std::string>& values, const char* type,
+                    const std::string& help) {
+  command.add_option(name, values, help)->type_name(type)->allow_extra_args(false);
+}
+
+void add_required_paths(CLI::App& command, const char* name, Request& request, const std::string& help) {
+  command.add_option(name, request.paths, help)->required()->type_name("");
+}
+
+void add_jobs(CLI::App& command, Request& request, const std::string& help) {
+  command.add_option("-j,--jobs", request.jobs, help)->type_name("N")->check(CLI::Range(0u, 1024u).description(""));
+}
+
 void add_settings(CLI::App& command, Request& request) {
-  command.add_option("--set", request.settings, "Override a key of the scenario; can be repeated")
-      ->type_name("KEY=VALUE")
-      ->allow_extra_args(false);
+  add_repeatable(command, "--set", request.settings, "KEY=VALUE", "Override a key of the scenario; can be repeated");
 }
 
 void add_verbose(CLI::App& command, Request& request) {

@@ -14,19 +14,6 @@
 #include "reports/github.h"
 
 namespace wavetank::cli {
-namespace {
-
-bool write_each(const Request& request, const reports::Contents& contents) {
-  bool all = true;
-  for (const reports::Format& format : reports::formats()) {
-    const std::string name(format.name);
-    if (wants_document(request, name))
-      all = write_or_complain(request.documents.at(name), format.write(contents)) && all;
-  }
-  return all;
-}
-
-}  // namespace
 
 bool wants_document(const Request& request, const std::string& name) {
   const auto asked = request.documents.find(name);
@@ -34,15 +21,17 @@ bool wants_document(const Request& request, const std::string& name) {
 }
 
 bool write_documents(const Request& request, const reports::Contents& contents) {
+  std::optional<scenarios::SuiteResult> timeless;
+  if (dates_are_fixed()) forget_wall_times(timeless.emplace(contents.suite));
+  const scenarios::SuiteResult& suite = timeless ? *timeless : contents.suite;
   const int64_t start = parse_date(request.openmetrics_start).value_or(0);
-  if (dates_are_fixed()) {
-    scenarios::SuiteResult timeless = contents.suite;
-    forget_wall_times(timeless);
-    return write_each(request,
-                      {timeless, contents.comparison, contents.trends, request.title, start, contents.verification});
-  }
-  return write_each(
-      request, {contents.suite, contents.comparison, contents.trends, request.title, start, contents.verification});
+  const reports::Contents whole{suite, contents.comparison,  contents.trends, request.title,
+                                start, contents.verification};
+  bool all = true;
+  for (const reports::Format& format : reports::formats())
+    if (const std::string name(format.name); wants_document(request, name))
+      all = write_or_complain(request.documents.at(name), format.write(whole)) && all;
+  return all;
 }
 
 bool tell_github(const reports::Contents& contents) {

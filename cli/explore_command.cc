@@ -174,20 +174,14 @@ int explore_faults(const Request& asked) {
   std::string complaint = understand(request, options);
   if (complaint.empty())
     if (complaint = shrinker.understand(); !complaint.empty()) complaint = "--shrink: " + complaint;
-  if (!complaint.empty()) {
-    print_error("{}", escape::terminal(complaint));
-    return kUsageError;
-  }
+  if (!complaint.empty()) return usage_failure("{}", escape::terminal(complaint));
   // A kept failure is a scenario like any other here: what comes of its own faults is known.
   request.seeds_given = true;
   const Plan plan = plan_of_exploration(request);
   if (plan.exit_code != kHeld) return plan.exit_code;
   if (!may_save_worst_plan(request.explore.worst)) return kUsageError;
   const Result<Supplies> supplies = make_supplies(request, plan);
-  if (!supplies) {
-    print_error("--corpus: {}", escape::terminal(supplies.error().message));
-    return kUsageError;
-  }
+  if (!supplies) return usage_failure("--corpus: {}", escape::terminal(supplies.error().message));
   if (request.explore.list_settings) {
     const ExitOnInterruption nothing_to_report;
     list_settings(request, plan, *supplies);
@@ -196,8 +190,7 @@ int explore_faults(const Request& asked) {
   options.supplies = *supplies;
   say(fmt::format("seed {}\n", options.seed));
 
-  reports::TerminalOptions terminal_options{
-      .color = colors(request), .all_timeline = false, .verbose = request.verbose, .columns = columns(request)};
+  reports::TerminalOptions terminal_options = terminal_options_of(request);
   RunWatcher watcher(request, terminal_options);
   FailureFolder failures(request, plan.settings);
   options.keep_failure = [&](const scenarios::Scenario& scenario, const RunResult& result) {

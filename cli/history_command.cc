@@ -30,22 +30,16 @@ int complain_of(const Error& error) {
 }  // namespace
 
 int add_to_history(const Request& request) {
-  const Result<scenarios::SuiteResult> suite = read_merged_results(request.paths);
-  if (!suite) {
-    print_error("{}", escape::terminal(suite.error().message));
-    return kUsageError;
-  }
-  const std::string build = request.history.build.empty() ? suite->build.identity : request.history.build;
-  if (build.empty()) {
-    print_error("the results do not identify their build; name it with --build");
-    return kUsageError;
-  }
+  const Result<StoredResults> results = read_stored_results(request.paths);
+  if (!results) return usage_failure("{}", escape::terminal(results.error().message));
+  const std::string build = request.history.build.empty() ? results->suite.build.identity : request.history.build;
+  if (build.empty()) return usage_failure("the results do not identify their build; name it with --build");
   Result<reports::HistoryStore> history = reports::HistoryStore::open(request.history.file, true);
   if (!history) return complain_of(history.error());
   if (!history->backup().empty())
     print_error("migrated {} to the current schema; the previous file is saved as {}",
                 escape::terminal(request.history.file), escape::terminal(history->backup()));
-  const Result<reports::HistoryStore::Added> added = history->add(*suite, build);
+  const Result<reports::HistoryStore::Added> added = history->add(results->suite, build);
   if (!added) return complain_of(added.error());
   say(fmt::format("build {}: {} added, {} already stored\n", escape::terminal(build),
                   reports::counted(added->runs, "run"), added->already));

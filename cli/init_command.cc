@@ -79,10 +79,8 @@ int write_starter_scenario(const Request& request) {
   const std::string path = request.paths.empty() ? "scenario.yaml" : request.paths.front();
   const std::string shown = escape::terminal(path);
   const Result<void> written = io::write_file(path, starter_text(path, request.system), io::IfExists::kFail);
-  if (!written && written.error().code == ErrorCode::kInvalid) {
-    print_error("{} already exists; choose a new file name, for example `wavetank init my-job.yaml`", shown);
-    return kUsageError;
-  }
+  if (!written && written.error().code == ErrorCode::kInvalid)
+    return usage_failure("{} already exists; choose a new file name, for example `wavetank init my-job.yaml`", shown);
   if (!written) {
     print_error("{}", escape::terminal(written.error().message));
     return written.error().code == ErrorCode::kNotFound ? kUsageError : kOwnFailure;

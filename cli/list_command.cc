@@ -72,11 +72,10 @@ int list_scenarios(const Request& request) {
   if (request.list.messages) say(scenarios::message_list(program().systems));
   if (request.list.invariants || request.list.messages) return kHeld;
   const std::string catalogue = catalogue_folder();
-  if (request.paths.empty() && catalogue.empty()) {
-    print_error("{}", program().built_in ? "the built-in catalogue was not found; set WAVETANK_CATALOG to its directory"
-                                         : "give scenario files or directories, --invariants or --messages");
-    return kUsageError;
-  }
+  if (request.paths.empty() && catalogue.empty())
+    return usage_failure("{}", program().built_in
+                                   ? "the built-in catalogue was not found; set WAVETANK_CATALOG to its directory"
+                                   : "give scenario files or directories, --invariants or --messages");
   LoadedScenarios loaded = load_scenarios(request.paths.empty() ? std::vector{catalogue} : request.paths, {});
   const int exit_code = complain(loaded) ? kUsageError : kHeld;
   std::vector<scenarios::Scenario>& listed = loaded.scenarios;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "cli/command_line.h"
 
@@ -58,5 +59,12 @@ std::string understand(const OptionTexts& texts, Request& request);
 std::string understand(const ResultTexts& texts, Request& request);
 /// What is wrong with the text, if anything.
 std::string understand_probe(const std::string& text, Request& request);
+
+/// The usual kinds of option. `type` stands for the value in the help, such as "TIME".
+void add_text(CLI::App& command, const char* name, std::string& value, const char* type, const std::string& help);
+void add_repeatable(CLI::App& command, const char* name, std::vector<std::string>& values, const char* type,
+                    const std::string& help);
+void add_required_paths(CLI::App& command, const char* name, Request& request, const std::string& help);
+void add_jobs(CLI::App& command, Request& request, const std::string& help);
 
 }  // namespace wavetank::cli

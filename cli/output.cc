@@ -52,6 +52,13 @@ size_t columns(const Request& request) {
   return known ? size.ws_col : 0;
 }
 
+reports::TerminalOptions terminal_options_of(const Request& request) {
+  return {.color = colors(request),
+          .all_timeline = request.timeline,
+          .verbose = request.verbose,
+          .columns = columns(request)};
+}
+
 bool write_or_complain(const std::string& path, const std::string& text) {
   const Result<void> written = io::write_file(path, text);
   if (!written) print_error("{}; the verdict above is still valid", escape::terminal(written.error().message));

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "cli/command_line.h"
+#include "reports/terminal.h"
 
 namespace wavetank::cli {
 
@@ -24,6 +25,12 @@ template <class... Arguments>
 void print_error(fmt::format_string<Arguments...> format, Arguments&&... arguments) {
   print_error_line(fmt::format(format, std::forward<Arguments>(arguments)...));
 }
+/// Prints the user's mistake as print_error() does, and returns kUsageError.
+template <class... Arguments>
+int usage_failure(fmt::format_string<Arguments...> format, Arguments&&... arguments) {
+  print_error_line(fmt::format(format, std::forward<Arguments>(arguments)...));
+  return kUsageError;
+}
 
 /// Whether `file` shows colours and lines that are redrawn: never where the output is for a log.
 bool terminal(int file, const Request& request);
@@ -31,6 +38,7 @@ bool terminal(int file, const Request& request);
 bool colors(const Request& request);
 /// How wide a report on standard output may be; 0, where it is for a log: as wide as it likes.
 size_t columns(const Request& request);
+reports::TerminalOptions terminal_options_of(const Request& request);
 
 /// False when `text` could not be written, which is said on standard error.
 bool write_or_complain(const std::string& path, const std::string& text);

@@ -83,8 +83,7 @@ int explain_key(const Request& request) {
   std::vector<std::string> words;
   for (const reports::Word& word : reports::glossary()) words.emplace_back(word.name());
   const std::string hint = key.error().hint.empty() ? scenarios::did_you_mean(request.key, words) : key.error().hint;
-  print_error("{}{}{}", escape::terminal(key.error().message), hint.empty() ? "" : "; ", hint);
-  return kUsageError;
+  return usage_failure("{}{}{}", escape::terminal(key.error().message), hint.empty() ? "" : "; ", hint);
 }
 
 int show_events() {
@@ -95,10 +94,7 @@ int show_events() {
 int compare_trace_files(const Request& request) {
   const Result<scenarios::TraceDifference> difference =
       scenarios::compare_traces(request.paths.at(0), request.paths.at(1));
-  if (!difference) {
-    print_error("{}", difference.error().message);
-    return kUsageError;
-  }
+  if (!difference) return usage_failure("{}", difference.error().message);
   fmt::print("{}", difference->text);
   return difference->same ? kHeld : kDifferent;
 }

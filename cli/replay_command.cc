@@ -84,10 +84,7 @@ void step(scenarios::Replay& replay) {
 int replay_run(const Request& request) {
   const LoadedScenarios loaded = load_scenarios(request.paths, request.settings, true);
   if (complain(loaded)) return kUsageError;
-  if (loaded.scenarios.size() != 1) {
-    print_error("replay takes one scenario, not {}", loaded.scenarios.size());
-    return kUsageError;
-  }
+  if (loaded.scenarios.size() != 1) return usage_failure("replay takes one scenario, not {}", loaded.scenarios.size());
   if (const scenarios::Scenario& only = loaded.scenarios.front();
       program().run_real && (&only.system.kind() == program().application || !only.reproduces.mode.empty()))
     return program().run_real(request);
@@ -95,10 +92,7 @@ int replay_run(const Request& request) {
   if (!request.replay.until.empty()) {
     const Result<scenarios::StopPoint> parsed =
         scenarios::parse_place(request.replay.until, loaded.scenarios.front().system.kind().vocabulary);
-    if (!parsed) {
-      print_error("--until: {}", parsed.error().message);
-      return kUsageError;
-    }
+    if (!parsed) return usage_failure("--until: {}", parsed.error().message);
     place = *parsed;
   } else if (!request.replay.step) {
     place.at = Time::never();

@@ -28,16 +28,10 @@
 namespace wavetank::cli {
 namespace {
 
-int complain_of(const std::string& message) {
-  print_error("{}", escape::terminal(message));
-  return kUsageError;
-}
+int complain_of(const std::string& message) { return usage_failure("{}", escape::terminal(message)); }
 
 std::string report_for_people(const Request& request, const reports::Contents& contents) {
-  const reports::TerminalOptions options{.color = colors(request),
-                                         .all_timeline = request.timeline,
-                                         .verbose = request.verbose,
-                                         .columns = columns(request)};
+  const reports::TerminalOptions options = terminal_options_of(request);
   if (contents.verification != nullptr) return reports::render_verification(contents, options);
   const bool one = contents.suite.planned == 1 && contents.suite.runs.size() == 1;
   return one ? reports::render_run(contents, options) : reports::render_suite(contents, options);
@@ -49,37 +43,35 @@ Result<std::vector<reports::Trend>> trends_in(const Request& request, const scen
   return reports::trends_for(*history, suite, request.report.noise_floor);
 }
 
-/// Of a tuning or a sizing.
-template <class Found>
-int report_tuning(const Request& request, const Result<Found>& tuning) {
+/// Why the options do not apply to a file that holds no runs, or "". `kind` is "a comparison".
+std::string unsuited_options(const Request& request, std::string_view kind) {
   const std::string& path = request.paths.front();
-  if (!tuning) return complain_of(path + ": " + tuning.error().message);
   if (!request.report.baseline.empty() || !request.history.file.empty())
-    return complain_of(path + " is a tuning result; --baseline and --history apply only to results of runs");
+    return fmt::format("{} is {}; --baseline and --history apply only to results of runs", path, kind);
   for (const auto& [format, file] : request.documents)
     if (!file.empty() && format != "html")
-      return complain_of(
-          fmt::format("{} is a tuning result, which cannot be written with --{}; use --html", path, format));
+      return fmt::format("{} is {}, which cannot be written with --{}; use --html", path, kind, format);
+  return {};
+}
+
+/// Reports a tuning or a sizing.
+template <class Found>
+int report_tuning(const Request& request, const Result<Found>& tuning) {
+  if (!tuning) return complain_of(request.paths.front() + ": " + tuning.error().message);
+  if (const std::string why = unsuited_options(request, "a tuning result"); !why.empty()) return complain_of(why);
   if (request.format == OutputFormat::kJson)
     say(reports::to_json(*tuning));
   else
-    say(reports::render_tuning(*tuning,
-                               {.color = colors(request), .verbose = request.verbose, .columns = columns(request)}));
+    say(reports::render_tuning(*tuning, terminal_options_of(request)));
   if (!wants_document(request, "html")) return kHeld;
   const std::string page = reports::html_page(*tuning, version_line());
   return write_or_complain(request.documents.at("html"), page) ? kHeld : kOwnFailure;
 }
 
 int report_variants(const Request& request, const reports::JsonValue& document) {
-  const std::string& path = request.paths.front();
   const Result<reports::VariantTable> table = reports::read_variants(document);
-  if (!table) return complain_of(path + ": " + table.error().message);
-  if (!request.report.baseline.empty() || !request.history.file.empty())
-    return complain_of(path + " is a comparison; --baseline and --history apply only to results of runs");
-  for (const auto& [format, file] : request.documents)
-    if (!file.empty() && format != "html")
-      return complain_of(
-          fmt::format("{} is a comparison, which cannot be written with --{}; use --html", path, format));
+  if (!table) return complain_of(request.paths.front() + ": " + table.error().message);
+  if (const std::string why = unsuited_options(request, "a comparison"); !why.empty()) return complain_of(why);
   say(request.format == OutputFormat::kJson ? reports::to_text(document)
                                             : reports::render_variants(*table, colors(request), columns(request)));
   if (wants_document(request, "html") &&

@@ -31,41 +31,32 @@ void add_documents(CLI::App& command, Request& request, bool of_one_run) {
     const std::string name(format.name);
     add_output(command, "--" + name, request.documents[name], std::string(format.summary));
   }
-  command
-      .add_option("--openmetrics-start", request.openmetrics_start,
-                  "Date the --openmetrics samples from this time: RFC 3339 or Unix seconds (default: 0)")
-      ->type_name("TIME");
-  command.add_option("--title", request.title, "Title of the HTML report (default: the scenario names)")
-      ->type_name("TEXT");
+  add_text(command, "--openmetrics-start", request.openmetrics_start, "TIME",
+           "Date the --openmetrics samples from this time: RFC 3339 or Unix seconds (default: 0)");
+  add_text(command, "--title", request.title, "TEXT", "Title of the HTML report (default: the scenario names)");
 }
 
 void add_baseline(CLI::App& command, Request& request, ResultTexts& texts) {
-  command.add_option("--baseline", request.report.baseline, "Report regressions against these earlier --json results")
-      ->type_name("FILE");
-  command
-      .add_option("--noise-floor", texts.noise_floor,
-                  "Ignore recovery-time changes below this percentage (default: 5%)")
-      ->type_name("PERCENT");
+  add_text(command, "--baseline", request.report.baseline, "FILE",
+           "Report regressions against these earlier --json results");
+  add_text(command, "--noise-floor", texts.noise_floor, "PERCENT",
+           "Ignore recovery-time changes below this percentage (default: 5%)");
 }
 
 void describe_report(CLI::App& report, Request& request, ResultTexts& texts, std::string& format) {
-  report
-      .add_option("RESULTS", request.paths,
-                  "Files written by --json, or `-` for standard input; several files are merged")
-      ->required()
-      ->type_name("");
+  add_required_paths(report, "RESULTS", request,
+                     "Files written by --json, or `-` for standard input; several files are merged");
   add_output(report, "-o,--output", texts.output, "Write the format given by the extension: " + endings());
   add_documents(report, request);
   add_baseline(report, request, texts);
-  report
-      .add_option("--history", request.history.file, "Add the scenarios' trends from this `wavetank history` database")
-      ->type_name("FILE");
+  add_text(report, "--history", request.history.file, "FILE",
+           "Add the scenarios' trends from this `wavetank history` database");
   report.add_flag("--fail-on-regression", request.report.fail_on_regression,
                   "Exit with 1 on a regression against --baseline");
   report.add_flag("--fail-on-verdict", request.report.fail_on_verdict,
                   "Exit with the code that `wavetank run` gives for these results");
-  report.add_option("--format", format, "Output format; github adds annotations and a step summary (default: human)")
-      ->type_name("human|json|github");
+  add_text(report, "--format", format, "human|json|github",
+           "Output format; github adds annotations and a step summary (default: human)");
   report.add_flag("--timeline", request.timeline, "Show the full event timeline of a run");
   report.footer(
       "Examples:\n"
@@ -93,13 +84,9 @@ void describe_history(CLI::App& history, Request& request, ResultTexts& texts) {
     return *subcommand;
   };
   CLI::App& adding = add("add", "Add results to a history, creating the database if necessary", Command::kHistoryAdd);
-  adding.add_option("RESULTS", request.paths, "Files written by --json; several files are merged")
-      ->required()
-      ->type_name("");
-  adding
-      .add_option("--build", request.history.build,
-                  "Name of this build, such as its commit (default: the Wavetank build ID)")
-      ->type_name("NAME");
+  add_required_paths(adding, "RESULTS", request, "Files written by --json; several files are merged");
+  add_text(adding, "--build", request.history.build, "NAME",
+           "Name of this build, such as its commit (default: the Wavetank build ID)");
   adding.footer(
       "Examples:\n"
       "  wavetank history add results.json --db history.sqlite --build $(git rev-parse --short HEAD)\n"
@@ -116,10 +103,8 @@ void describe_history(CLI::App& history, Request& request, ResultTexts& texts) {
       add("show", "Show failures and recovery times by build, and mark significant changes", Command::kHistoryShow);
   showing.add_option("SCENARIO", request.paths, "Scenarios to show (default: all)")->type_name("");
   add_output(showing, "--json", request.documents["json"], "Write the trends as JSON");
-  showing
-      .add_option("--noise-floor", texts.noise_floor,
-                  "Ignore changes of the median recovery time below this percentage (default: 5%)")
-      ->type_name("PERCENT");
+  add_text(showing, "--noise-floor", texts.noise_floor, "PERCENT",
+           "Ignore changes of the median recovery time below this percentage (default: 5%)");
   showing.footer(
       "Examples:\n"
       "  wavetank history show --db history.sqlite\n"

@@ -138,10 +138,6 @@ Result<StoredResults> read_stored_results(const std::vector<std::string>& paths)
   });
 }
 
-Result<scenarios::SuiteResult> read_merged_results(const std::vector<std::string>& paths) {
-  return read_stored_results(paths).map([](StoredResults results) { return std::move(results.suite); });
-}
-
 Result<std::optional<scenarios::SuiteResult>> read_baseline(const Request& request) {
   if (request.report.baseline.empty()) return std::nullopt;
   Result<scenarios::SuiteResult> results = read_results_file(request.report.baseline);

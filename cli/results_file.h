@@ -20,9 +20,6 @@ Result<reports::JsonValue> read_json_file(const std::string& path);
 /// Reads one; "-" is standard input. On failure the message begins with its path.
 Result<scenarios::SuiteResult> read_results_file(const std::string& path);
 
-/// Reads several and merges them, if there are several.
-Result<scenarios::SuiteResult> read_merged_results(const std::vector<std::string>& paths);
-
 struct StoredResults {
   scenarios::SuiteResult suite;
   std::optional<verify::Verification> verification;  ///< of `wavetank verify`; the suite follows from it

@@ -91,15 +91,10 @@ int run_scenarios(const Request& request) {
   const volatile std::sig_atomic_t* const stop = watch_for_interruption();
   std::optional<Duration> timeout;
   if (!request.timeout.empty())
-    if (const auto read = parse_option(request.timeout, timeout.emplace()); !read) {
-      print_error("--timeout: {}", read.error().message);
-      return kUsageError;
-    }
+    if (const auto read = parse_option(request.timeout, timeout.emplace()); !read)
+      return usage_failure("--timeout: {}", read.error().message);
   const Result<std::optional<scenarios::SuiteResult>> baseline = read_baseline(request);
-  if (!baseline) {
-    print_error("{}", baseline.error().message);
-    return kUsageError;
-  }
+  if (!baseline) return usage_failure("{}", baseline.error().message);
   Plan plan = make_plan(request);
   if (plan.exit_code != kHeld) return plan.exit_code;
   keep_own_part(request.shard, plan.kept_failures);
@@ -110,10 +105,7 @@ int run_scenarios(const Request& request) {
   if (plan.chosen_seeds.empty() && !plan.scenarios.empty() && (request.seeds_given || !alone))
     print_seeds(request.seeds);
 
-  reports::TerminalOptions terminal_options{.color = colors(request),
-                                            .all_timeline = request.timeline,
-                                            .verbose = request.verbose,
-                                            .columns = columns(request)};
+  reports::TerminalOptions terminal_options = terminal_options_of(request);
   terminal_options.place_of = [&](const scenarios::RunResult& run, const faults::Finding& finding) {
     return place_of_finding(run.path, finding, plan.settings);
   };
@@ -129,10 +121,8 @@ int run_scenarios(const Request& request) {
       .from_start = request.from_start,
       .all_remedies = request.remedies};
   FailureShrinker shrinker(request, run_options, stop);
-  if (const std::string complaint = shrinker.understand(); !complaint.empty()) {
-    print_error("--shrink: {}", complaint);
-    return kUsageError;
-  }
+  if (const std::string complaint = shrinker.understand(); !complaint.empty())
+    return usage_failure("--shrink: {}", complaint);
   RunWatcher watcher(request, terminal_options);
   FailureFolder failures(request, plan.settings);
   scenarios::SuiteOptions options = suite_options(request, run_options);

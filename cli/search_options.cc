@@ -20,11 +20,8 @@ std::string with_defaults(std::string_view text, std::string_view simulated, std
 }
 
 void add_accept_setting(CLI::App& command, Request& request) {
-  command
-      .add_option("--accept-setting", request.accepted_settings,
-                  "Count violations that this setting explains, but do not fail; a key or a glob, repeatable")
-      ->type_name("KEY")
-      ->allow_extra_args(false);
+  add_repeatable(command, "--accept-setting", request.accepted_settings, "KEY",
+                 "Count violations that this setting explains, but do not fail; a key or a glob, repeatable");
 }
 
 void add_generation(CLI::App& explore, Request& request) {
@@ -42,9 +39,8 @@ void add_generation(CLI::App& explore, Request& request) {
       .add_flag("--list-settings", request.explore.list_settings,
                 "With --system: list the settings that are drawn, and run nothing")
       ->needs(system);
-  explore
-      .add_option("--corpus", request.explore.corpus, "Keep plans that reach new coverage here, and continue from them")
-      ->type_name("DIR");
+  add_text(explore, "--corpus", request.explore.corpus, "DIR",
+           "Keep plans that reach new coverage here, and continue from them");
   add_scenario_output(explore, "--worst", request.explore.worst,
                       "Save the passing plan with the longest recovery as a scenario; failing plans are always saved");
 }
@@ -58,30 +54,24 @@ void add_from_start(CLI::App& command, Request& request) {
 
 void describe_explore(CLI::App& explore, Request& request, std::string& seed) {
   add_generation(explore, request);
-  explore
-      .add_option("--budget", request.explore.budget,
-                  with_defaults("Stop starting new plans after this wall time", "2m", "1h"))
-      ->type_name("TIME");
+  add_text(explore, "--budget", request.explore.budget, "TIME",
+           with_defaults("Stop starting new plans after this wall time", "2m", "1h"));
   explore
       .add_option("--runs", request.explore.most_runs,
                   "Run N plans instead of using a time budget; results are repeatable")
       ->type_name("N");
-  explore.add_option("--seed", seed, "Seed for plans and runs (default: 1)")->type_name("S");
+  add_text(explore, "--seed", seed, "S", "Seed for plans and runs (default: 1)");
   explore.add_flag_callback(
       "--no-faults", [&request] { request.explore.faults = false; },
       "Inject no faults, to find false alarms and bugs that need no fault");
-  explore
-      .add_option("-j,--jobs", request.jobs,
-                  with_defaults("Number of parallel runs", "one per processor", "as many as the cores allow"))
-      ->type_name("N")
-      ->check(CLI::Range(0u, 1024u).description(""));
+  add_jobs(explore, request,
+           with_defaults("Number of parallel runs", "one per processor", "as many as the cores allow"));
   explore
       .add_flag("--shrink{60s}", request.shrink.budget, "Shrink each failing plan for at most this long (default: 60s)")
       ->type_name("[=TIME]");
   explore.add_option("--max-fail", request.max_fail, with_defaults("Stop after N failing plans", "50", "1"))
       ->type_name("N");
-  explore.add_option("--failures", request.failures, "Folder for reproducers (default: wavetank-failures)")
-      ->type_name("DIR");
+  add_text(explore, "--failures", request.failures, "DIR", "Folder for reproducers (default: wavetank-failures)");
   add_accept_setting(explore, request);
   add_from_start(explore, request);
   add_documents(explore, request, false);
@@ -97,28 +87,21 @@ void describe_explore(CLI::App& explore, Request& request, std::string& seed) {
 }
 
 void describe_sweep(CLI::App& sweep, Request& request, std::string& seed) {
-  sweep.add_option("PATH", request.paths, "A scenario file or the name of a built-in scenario")
-      ->required()
-      ->type_name("");
-  sweep.add_option("--fault", request.sweep.faults, "Fault to inject and its duration (default: kill=1s); repeatable")
-      ->type_name("KIND[=TIME]")
-      ->allow_extra_args(false);
-  sweep.add_option("--at", request.sweep.places, "Crash points to use (default: every:event); repeatable")
-      ->type_name("every:KIND|GLOB")
-      ->allow_extra_args(false);
-  sweep.add_option("--seed", seed, "Seed for all runs (default: 1)")->type_name("S");
-  sweep.add_option("-j,--jobs", request.jobs, with_defaults("Number of parallel runs", "one per processor", "1"))
-      ->type_name("N")
-      ->check(CLI::Range(0u, 1024u).description(""));
+  add_required_paths(sweep, "PATH", request, "A scenario file or the name of a built-in scenario");
+  add_repeatable(sweep, "--fault", request.sweep.faults, "KIND[=TIME]",
+                 "Fault to inject and its duration (default: kill=1s); repeatable");
+  add_repeatable(sweep, "--at", request.sweep.places, "every:KIND|GLOB",
+                 "Crash points to use (default: every:event); repeatable");
+  add_text(sweep, "--seed", seed, "S", "Seed for all runs (default: 1)");
+  add_jobs(sweep, request, with_defaults("Number of parallel runs", "one per processor", "1"));
   sweep
       .add_flag("--shrink{auto}", request.shrink.budget,
                 with_defaults("Shrink each failure for at most this long", "60s", "10min"))
       ->type_name("[=TIME]");
   sweep.add_option("--max-fail", request.max_fail, with_defaults("Stop after N failing runs", "50", "1"))
       ->type_name("N");
-  sweep
-      .add_option("--failures", request.failures, "Folder for reproducers (default: wavetank-failures; '' saves none)")
-      ->type_name("DIR");
+  add_text(sweep, "--failures", request.failures, "DIR",
+           "Folder for reproducers (default: wavetank-failures; '' saves none)");
   add_accept_setting(sweep, request);
   add_from_start(sweep, request);
   add_documents(sweep, request, false);
@@ -135,23 +118,19 @@ void describe_sweep(CLI::App& sweep, Request& request, std::string& seed) {
 }
 
 void describe_shrink(CLI::App& shrink, Request& request, std::string& seed, std::string& probe) {
-  shrink.add_option("PATH", request.paths, "Reproducers, folders of them, or scenarios that fail with --seed")
-      ->required()
-      ->type_name("");
-  shrink.add_option("--seed", seed, "The failing seed (default: the reproducer's seed, or 1)")->type_name("S");
-  shrink.add_option("--budget", request.shrink.budget, "Wall time per failure (default: 60s)")->type_name("TIME");
+  add_required_paths(shrink, "PATH", request, "Reproducers, folders of them, or scenarios that fail with --seed");
+  add_text(shrink, "--seed", seed, "S", "The failing seed (default: the reproducer's seed, or 1)");
+  add_text(shrink, "--budget", request.shrink.budget, "TIME", "Wall time per failure (default: 60s)");
   shrink
       .add_option("--runs", request.shrink.most_runs,
                   "Use at most N runs instead of a time budget; results are repeatable")
       ->type_name("N");
-  shrink.add_option("-j,--jobs", request.jobs, "Number of parallel runs (default: one per processor)")
-      ->type_name("N")
-      ->check(CLI::Range(0u, 1024u).description(""));
+  add_jobs(shrink, request, "Number of parallel runs (default: one per processor)");
   add_scenario_output(shrink, "-o,--output", request.shrink.output,
                       "Output file (default: NAME-shrunk.yaml next to the input)");
-  shrink.add_option("--failures", request.failures, "Output folder for plain scenarios (default: wavetank-failures)")
-      ->type_name("DIR");
-  shrink.add_option("--probe", probe, "The --probe value of the failing run")->type_name("restore|restore=all");
+  add_text(shrink, "--failures", request.failures, "DIR",
+           "Output folder for plain scenarios (default: wavetank-failures)");
+  add_text(shrink, "--probe", probe, "restore|restore=all", "The --probe value of the failing run");
   add_from_start(shrink, request);
   add_documents(shrink, request, false);
   shrink.footer(

@@ -87,18 +87,15 @@ int shrink_failures(const Request& request) {
   run_options.probe_share = request.probe.share;
   run_options.from_start = request.from_start;
   FailureShrinker shrinker(request, run_options, stop);
-  if (const std::string complaint = shrinker.understand(); !complaint.empty()) {
-    print_error("--budget: {}", escape::terminal(complaint));
-    return kUsageError;
-  }
+  if (const std::string complaint = shrinker.understand(); !complaint.empty())
+    return usage_failure("--budget: {}", escape::terminal(complaint));
   Plan plan = make_plan(request);
   leave_out_shrunk(request, plan);
   if (plan.exit_code != kHeld) return plan.exit_code;
   if (!spares_other_scenario(request.shrink.output, fmt::format("# {}", kShrunkRemark))) return kUsageError;
-  if (plan.runs > 1 && !request.shrink.output.empty()) {
-    print_error("-o takes one failure, but there are {}; omit -o to save each result next to its input", plan.runs);
-    return kUsageError;
-  }
+  if (plan.runs > 1 && !request.shrink.output.empty())
+    return usage_failure("-o takes one failure, but there are {}; omit -o to save each result next to its input",
+                         plan.runs);
   SuiteResult suite = run_plan(plan, request, run_one_with(run_options), stop);
   std::vector<Scenario> scenarios = plan.scenarios;
   scenarios.insert(scenarios.end(), plan.kept_failures.begin(), plan.kept_failures.end());

@@ -76,29 +76,21 @@ int sweep_places(const Request& asked) {
   std::string complaint = understand_sweep(request, options);
   if (complaint.empty())
     if (complaint = shrinker.understand(); !complaint.empty()) complaint = "--shrink: " + complaint;
-  if (!complaint.empty()) {
-    print_error("{}", escape::terminal(complaint));
-    return kUsageError;
-  }
+  if (!complaint.empty()) return usage_failure("{}", escape::terminal(complaint));
   // A kept failure is a scenario like any other here: what comes of its own faults is known.
   request.seeds_given = true;
   const Plan plan = make_plan(request);
   if (plan.exit_code != kHeld) return plan.exit_code;
-  if (plan.scenarios.size() != 1) {
-    print_error("sweep takes one scenario, but {} contains {}", escape::terminal(request.paths.front()),
-                plan.scenarios.size());
-    return kUsageError;
-  }
+  if (plan.scenarios.size() != 1)
+    return usage_failure("sweep takes one scenario, but {} contains {}", escape::terminal(request.paths.front()),
+                         plan.scenarios.size());
   const Vocabulary& vocabulary = plan.scenarios.front().system.kind().vocabulary;
   for (const std::string& place : options.places)
-    if (const std::string wrong = scenarios::search::complaint_about_places(place, vocabulary); !wrong.empty()) {
-      print_error("--at {}: {}", escape::terminal(place), wrong);
-      return kUsageError;
-    }
+    if (const std::string wrong = scenarios::search::complaint_about_places(place, vocabulary); !wrong.empty())
+      return usage_failure("--at {}: {}", escape::terminal(place), wrong);
   say(fmt::format("seed {}\n", options.seed));
 
-  reports::TerminalOptions terminal_options{
-      .color = colors(request), .all_timeline = false, .verbose = request.verbose, .columns = columns(request)};
+  reports::TerminalOptions terminal_options = terminal_options_of(request);
   RunWatcher watcher(request, terminal_options);
   FailureFolder failures(request, plan.settings);
   options.keep_failure = [&](const scenarios::Scenario& scenario, const scenarios::RunResult& result) {
@@ -107,10 +99,7 @@ int sweep_places(const Request& asked) {
   };
   scenarios::search::Swept swept = scenarios::search::sweep(plan.scenarios.front(), options, run_options, watcher);
   watcher.clear();
-  if (!swept.complaint.empty()) {
-    print_error("{}", escape::terminal(swept.complaint));
-    return kUsageError;
-  }
+  if (!swept.complaint.empty()) return usage_failure("{}", escape::terminal(swept.complaint));
   swept.suite.build = this_build();
   swept.suite.date = date_of_run();
   const bool shrunk =

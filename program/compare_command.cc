@@ -8,15 +8,20 @@
 #include <memory>
 #include <optional>
 
+#include "cli/build.h"
 #include "cli/commands.h"
 #include "cli/files.h"
+#include "cli/interruption.h"
+#include "cli/options.h"
 #include "cli/output.h"
+#include "cli/run_one.h"
 #include "cli/run_warnings.h"
 #include "env/escape.h"
 #include "program/commands.h"
 #include "program/compared_systems.h"
 #include "program/variant_runs.h"
 #include "reports/answer.h"
+#include "reports/page/page.h"
 #include "reports/progress.h"
 #include "reports/variants.h"
 #include "scenarios/suite/pool.h"
@@ -36,21 +41,13 @@ struct CompareRequest {
 };
 
 void describe_compare(CLI::App& compare, CompareRequest& own, Request& request, OptionTexts& texts) {
-  compare.add_option("PATH", request.paths, "A scenario file, or the name of a catalogue scenario")
-      ->required()
-      ->type_name("");
-  compare
-      .add_option("--systems", own.systems,
-                  "Stream systems to run the job on: all, or some of " + reports::in_prose(compared_names(), SIZE_MAX))
-      ->type_name("A,B");
-  compare.add_option("--vary", own.vary, "A scenario key and its values; repeat it to try every combination")
-      ->type_name("KEY=A,B")
-      ->allow_extra_args(false);
-  compare.add_option("--seeds", texts.seeds, "Run with seeds 1 to N, or with a range of seeds (default: 10)")
-      ->type_name("N|A..B");
-  compare.add_option("-j,--jobs", request.jobs, "Number of parallel runs (default: one per CPU)")
-      ->type_name("N")
-      ->check(CLI::Range(0u, 1024u).description(""));
+  add_required_paths(compare, "PATH", request, "A scenario file, or the name of a catalogue scenario");
+  add_text(compare, "--systems", own.systems, "A,B",
+           "Stream systems to run the job on: all, or some of " + reports::in_prose(compared_names(), SIZE_MAX));
+  add_repeatable(compare, "--vary", own.vary, "KEY=A,B",
+                 "A scenario key and its values; repeat it to try every combination");
+  add_text(compare, "--seeds", texts.seeds, "N|A..B", "Run with seeds 1 to N, or with a range of seeds (default: 10)");
+  add_jobs(compare, request, "Number of parallel runs (default: one per CPU)");
   add_output(compare, "--json", own.json, "Write the comparison as JSON");
   add_output(compare, "--html", own.html, "Write the comparison as an HTML page with charts");
   add_settings(compare, request);
@@ -186,7 +183,9 @@ std::vector<reports::VariantRuns> run_variants(const std::vector<PlannedVariant>
 }
 
 int compare_variants(const Request& request, const CompareRequest& own) {
-  scenarios::SuiteOptions options = variant_options(request, request.seeds);
+  scenarios::SuiteOptions options{.seeds = request.seeds,
+                                  .jobs = request.jobs == 0 ? processors() : request.jobs,
+                                  .stop = watch_for_interruption()};
   while (!request.seeds_given && options.seeds.size() < kDefaultComparedSeeds)
     options.seeds.push_back(options.seeds.back() + 1);
   if (options.seeds.empty()) {
@@ -200,10 +199,11 @@ int compare_variants(const Request& request, const CompareRequest& own) {
   const reports::VariantTable table =
       reports::tabulate(run_variants(*planned, options, terminal(STDERR_FILENO, request)), planned->size());
   // The files come first, because a closed pipe ends the program.
-  const bool written = write_variant_files(table, own.json, own.html);
+  const bool json = own.json.empty() || write_or_complain(own.json, reports::to_text(reports::json_document(table)));
+  const bool html = own.html.empty() || write_or_complain(own.html, reports::html_page(table, version_line()));
   say(reports::render_variants(table, colors(request), columns(request)));
   if (table.interrupted) return kInterrupted;
-  return written ? table.exit_code : kOwnFailure;
+  return json && html ? table.exit_code : kOwnFailure;
 }
 
 }  // namespace

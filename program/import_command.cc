@@ -9,6 +9,7 @@
 
 #include "cli/commands.h"
 #include "cli/files.h"
+#include "cli/options.h"
 #include "cli/output.h"
 #include "cli/run_one.h"
 #include "env/escape.h"
@@ -76,17 +77,14 @@ std::string next_steps(const std::string& file, const std::vector<imports::Compa
 }
 
 void describe_rest_options(CLI::App& command, ImportRequest& own, Request& request) {
-  command.add_option("--watch", own.watch, "Sample a running job's metrics for this long (default: 25s; 0s: once)")
-      ->type_name("TIME");
-  command.add_option("--timeout", own.timeout, "Timeout for each request, including retries (default: 10s)")
-      ->type_name("TIME");
-  command.add_option("--save", own.save, "Save the responses, without secrets, to this folder for a later import")
-      ->type_name("DIR");
+  add_text(command, "--watch", own.watch, "TIME",
+           "Sample a running job's metrics for this long (default: 25s; 0s: once)");
+  add_text(command, "--timeout", own.timeout, "TIME", "Timeout for each request, including retries (default: 10s)");
+  add_text(command, "--save", own.save, "DIR",
+           "Save the responses, without secrets, to this folder for a later import");
   command.add_flag_callback(
       "--no-trial", [&own] { own.trial = false; }, "Skip the trial runs that compare the scenario with the real job");
-  command.add_option("-j,--jobs", request.jobs, "Number of trial runs in parallel (default: one per processor)")
-      ->type_name("N")
-      ->check(CLI::Range(0u, 1024u).description(""));
+  add_jobs(command, request, "Number of trial runs in parallel (default: one per processor)");
 }
 
 constexpr const char* kFlinkHelp =
@@ -114,22 +112,17 @@ void describe_importer(CLI::App& outer, const imports::Importer& importer, Impor
   add_scenario_output(command, "-o,--output", own.output,
                       "Write the scenario to this file; replaces only an earlier import that is unchanged")
       ->required();
-  command.add_option("--set", request.settings, "Set a key of the scenario or of the real system; can be repeated")
-      ->type_name("KEY=VALUE")
-      ->allow_extra_args(false);
+  add_repeatable(command, "--set", request.settings, "KEY=VALUE",
+                 "Set a key of the scenario or of the real system; can be repeated");
   command.add_flag("--link", own.link,
                    "Refer to the configuration files and manifests instead of copying their settings");
-  command
-      .add_option("--job", own.job,
-                  flink ? "Select one of several jobs by its name or by a prefix of its id"
-                        : "Select one of several workloads, containers, bindings or queries: NAME or NAME/NAME")
-      ->type_name("JOB");
+  add_text(command, "--job", own.job, "JOB",
+           flink ? "Select one of several jobs by its name or by a prefix of its id"
+                 : "Select one of several workloads, containers, bindings or queries: NAME or NAME/NAME");
   if (!flink && importer.name != "spark")
-    command
-        .add_option("--profile", own.profile,
-                    importer.name == "celery" ? "Select one of several Python modules or classes with settings"
-                                              : "The active profiles of Spring or Quarkus, separated by commas")
-        ->type_name("NAME");
+    add_text(command, "--profile", own.profile, "NAME",
+             importer.name == "celery" ? "Select one of several Python modules or classes with settings"
+                                       : "The active profiles of Spring or Quarkus, separated by commas");
   if (flink) describe_rest_options(command, own, request);
   command.footer(fmt::format(
       "{}\n\nExamples:\n  wavetank import {} {}\n{}\nExit codes:\n"

@@ -1,6 +1,5 @@
 // `wavetank tune`: which setting of a scenario loses least, found by simulation.
 #include <fmt/format.h>
-#include <unistd.h>
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
@@ -12,7 +11,9 @@
 #include "cli/date.h"
 #include "cli/files.h"
 #include "cli/interruption.h"
+#include "cli/options.h"
 #include "cli/output.h"
+#include "cli/run_one.h"
 #include "env/escape.h"
 #include "program/commands.h"
 #include "program/tune_progress.h"
@@ -60,43 +61,31 @@ struct TuneRequest {
 };
 
 void describe_tune(CLI::App& tune, TuneRequest& own, Request& request, OptionTexts& texts) {
-  tune.add_option("PATH", request.paths, "A scenario file, or the name of a catalogue scenario")
-      ->required()
-      ->type_name("");
-  tune.add_option("--param", own.parameters,
-                  "A scenario key and the values to try; repeatable (default: a range of checkpoint intervals)")
-      ->type_name("KEY=A..B|a,b,c")
-      ->allow_extra_args(false);
-  tune.add_option("--objective", own.objective,
-                  "The metric or formula to minimise (default: capacity_lost, or recovery time plus latency)")
-      ->type_name("EXPR");
-  tune.add_option("--subject-to", own.limits, "A limit that the recommendation must meet; repeatable")
-      ->type_name("\"A < B\"")
-      ->allow_extra_args(false);
+  add_required_paths(tune, "PATH", request, "A scenario file, or the name of a catalogue scenario");
+  add_repeatable(tune, "--param", own.parameters, "KEY=A..B|a,b,c",
+                 "A scenario key and the values to try; repeatable (default: a range of checkpoint intervals)");
+  add_text(tune, "--objective", own.objective, "EXPR",
+           "The metric or formula to minimise (default: capacity_lost, or recovery time plus latency)");
+  add_repeatable(tune, "--subject-to", own.limits, "\"A < B\"",
+                 "A limit that the recommendation must meet; repeatable");
   tune.add_flag("--longest", own.longest,
                 "Find the longest interval that meets the limits (default limits: the scenario's `expect`)");
   tune.add_flag("--size", own.size,
                 "Find the cheapest workers, parallelism, checkpoints and heartbeats that meet the limits");
   tune.add_flag("--copies", own.copies, "With --size, also try several independent copies of the pipeline");
-  tune.add_option("--measured", own.measured,
-                  "Measurements of the real job to compare with: checkpoint_duration, state, restart, utilisation")
-      ->type_name("NAME=VALUE,...");
+  add_text(tune, "--measured", own.measured, "NAME=VALUE,...",
+           "Measurements of the real job to compare with: checkpoint_duration, state, restart, utilisation");
   tune.add_flag("--backfill", own.backfill,
                 "Allow an input rate above the job's capacity, as when processing a backlog");
-  tune.add_option("--budget", own.budget, "Start no new simulation after this wall time (default: 5min)")
-      ->type_name("TIME");
+  add_text(tune, "--budget", own.budget, "TIME", "Start no new simulation after this wall time (default: 5min)");
   tune.add_option("--runs", own.most_runs,
                   "Limit the number of simulations instead of the time, for reproducible results")
       ->type_name("N");
-  tune.add_option("--seed", texts.seed, "Random seed (default: 1)")->type_name("S");
-  tune.add_option("-j,--jobs", request.jobs, "Simulations to run in parallel (default: one per processor)")
-      ->type_name("N")
-      ->check(CLI::Range(0u, 1024u).description(""));
-  tune.add_option("--cache,--worlds", own.worlds,
-                  "Cache simulation results in DIR, to resume after an interruption or share the work among machines")
-      ->type_name("DIR");
-  tune.add_option("--shard", texts.shard, "This machine's number among those that share --cache")
-      ->type_name("2/4|auto");
+  add_text(tune, "--seed", texts.seed, "S", "Random seed (default: 1)");
+  add_jobs(tune, request, "Simulations to run in parallel (default: one per processor)");
+  add_text(tune, "--cache,--worlds", own.worlds, "DIR",
+           "Cache simulation results in DIR, to resume after an interruption or share the work among machines");
+  add_text(tune, "--shard", texts.shard, "2/4|auto", "This machine's number among those that share --cache");
   tune.add_flag("-v,--verbose", request.verbose, "Also print every column and the analytical optimum");
   add_output(tune, "--json", own.json, "Write the results as JSON");
   add_output(tune, "--html", own.html, "Write the results as an HTML report");
@@ -125,9 +114,7 @@ void describe_tune(CLI::App& tune, TuneRequest& own, Request& request, OptionTex
 
 /// The one scenario that is asked for; complains, and answers "", if there is none.
 std::string scenario_file(const Request& request) {
-  std::vector<std::string> catalogues;
-  if (const std::string folder = catalogue_folder(); !folder.empty()) catalogues.push_back(folder);
-  const scenarios::FoundScenarios found = scenarios::find_scenarios(request.paths, catalogues);
+  const scenarios::FoundScenarios found = find_scenario_files(request.paths);
   fmt::print(stderr, "{}", scenarios::render(found.problems));
   if (!found.problems.empty()) return {};
   if (found.files.size() == 1) return found.files.front();
@@ -225,9 +212,7 @@ int publish_tuning(const Request& request, const TuneRequest& own, Found& found,
   found.date = date_of_run();
   if (dates_are_fixed()) found.wall_time = {};
   // Only sentences are wrapped: a broken line of configuration could not be pasted.
-  say(reports::render_tuning(found,
-                             {.color = colors(request), .verbose = request.verbose, .columns = columns(request)}),
-      0);
+  say(reports::render_tuning(found, terminal_options_of(request)), 0);
   const bool json = own.json.empty() || write_or_complain(own.json, as_json());
   const bool html = own.html.empty() || write_or_complain(own.html, reports::html_page(found, version_line()));
   const int code = exit_code(found);
@@ -285,18 +270,15 @@ int tune_scenario(const Request& request, const TuneRequest& own) {
   options.backfill = own.backfill;
   options.seed = request.seeds.front();
   options.most_runs = own.most_runs;
-  options.jobs =
-      request.jobs != 0 ? request.jobs : static_cast<uint32_t>(std::clamp(::sysconf(_SC_NPROCESSORS_ONLN), 1l, 1024l));
+  options.jobs = request.jobs == 0 ? processors() : request.jobs;
   options.worlds = own.worlds;
   if (!options.worlds.empty()) options.program = build_identity();
   options.stop = stop;
   if (const scenarios::ReadResult read = systems::read_scenario(file, request.settings); read.scenario) {
     protect_scenario_files(*read.scenario);
     if (!spares_inputs()) return kUsageError;
-    if (const std::string refusal = tune_refusal(own, *read.scenario); !refusal.empty()) {
-      print_error("{}", refusal);
-      return kUsageError;
-    }
+    if (const std::string refusal = tune_refusal(own, *read.scenario); !refusal.empty())
+      return usage_failure("{}", refusal);
   }
   if (own.size) return size_scenario(request, own, file, options);
   const PlannedTune planned = plan_tune(file, options);

@@ -19,14 +19,6 @@
 
 namespace wavetank::cli {
 
-scenarios::SuiteOptions variant_options(const Request& request, std::vector<uint64_t> seeds) {
-  scenarios::SuiteOptions options;
-  options.stop = watch_for_interruption();
-  options.jobs = request.jobs == 0 ? processors() : request.jobs;
-  options.seeds = std::move(seeds);
-  return options;
-}
-
 bool varies_something(const std::vector<PlannedVariant>& variants) {
   for (const std::string& setting : variants.front().varied) {
     const std::string key = setting.substr(0, setting.find('='));
@@ -68,12 +60,6 @@ reports::VariantRuns run_variant(PlannedVariant variant, scenarios::SuiteOptions
   for (const scenarios::ScenarioResult& scenario : runs.with_faults.scenarios)
     if (!scenario.phases_tried.empty()) runs.notes.push_back(scenario.phases_tried);
   return runs;
-}
-
-bool write_variant_files(const reports::VariantTable& table, const std::string& json, const std::string& html) {
-  const bool json_written = json.empty() || write_or_complain(json, reports::to_text(reports::json_document(table)));
-  const bool html_written = html.empty() || write_or_complain(html, reports::html_page(table, version_line()));
-  return json_written && html_written;
 }
 
 }  // namespace wavetank::cli

@@ -114,8 +114,7 @@ int report_verification(const verify::Verification& verification, const Request&
   if (request.format == OutputFormat::kJson)
     say(reports::to_json(contents));
   else
-    say(reports::render_verification(
-        contents, {.color = colors(request), .verbose = request.verbose, .columns = columns(request)}));
+    say(reports::render_verification(contents, terminal_options_of(request)));
   const bool told = request.format != OutputFormat::kGithub || tell_github(contents);
   return write_documents(request, contents) && told ? reports::verdict_of(contents).exit_code : kOwnFailure;
 }
