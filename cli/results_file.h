@@ -26,7 +26,7 @@ struct StoredResults {
 };
 /// The results in `document`, which was read from `path`.
 Result<StoredResults> results_in(const std::string& path, const reports::JsonValue& document);
-/// As read_merged_results, for runs or for the shards of one verification.
+/// Reads several files and merges their runs, or the shards of one verification.
 Result<StoredResults> read_stored_results(const std::vector<std::string>& paths);
 
 /// The results that --baseline names; nothing where it is not given. On failure the message begins with the option.

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <span>
 
+#include "reports/answer.h"
 #include "reports/changed_lines.h"
 #include "reports/figure_change.h"
 #include "reports/gate.h"
@@ -19,11 +20,7 @@ constexpr size_t kMostNamed = 3;
 
 /// "a", "a and b", "a, b and c", "4 scenarios".
 std::string listed(const std::vector<std::string>& scenarios) {
-  if (scenarios.size() > kMostNamed) return counted(scenarios.size(), "scenario");
-  std::string text;
-  for (size_t i = 0; i < scenarios.size(); ++i)
-    text += (i == 0 ? "" : i + 1 == scenarios.size() ? " and " : ", ") + scenarios[i];
-  return text;
+  return scenarios.size() > kMostNamed ? counted(scenarios.size(), "scenario") : in_prose(scenarios);
 }
 
 /// "`orders`: output gap 153 s → 329 s (and 3 more). Changed: orders/config.yaml:13: …"

@@ -118,19 +118,15 @@ std::vector<std::string> table_lines(const std::vector<ScenarioFigures>& listed)
     const ScenarioResult& scenario = *one.scenario;
     rows.push_back({escape::terminal(scenario.name), fmt::format("{:>5}", scenario.runs),
                     fmt::format("{:>7}", scenario.failing), recovery_cell(scenario.recovery)});
-    if (limits) rows.back().push_back(scenario.recovery_limit ? for_people(*scenario.recovery_limit) : "–");
+    if (limits) rows.back().push_back(or_dash(scenario.recovery_limit));
     for (const KeyFigure& column : columns) {
       const KeyFigure* const figure = one.find(column.key);
       rows.back().push_back(figure != nullptr ? figure->text : "–");
     }
   }
-  std::vector<std::string> lines(rows.size());
-  for (size_t column = 0; column < rows.front().size(); ++column) {
-    size_t width = 0;
-    for (const auto& row : rows) width = std::max(width, width_of(row[column]) + 2);
-    for (size_t i = 0; i < rows.size(); ++i) lines[i] += padded(rows[i][column], width);
-  }
-  for (std::string& line : lines) line.erase(line.find_last_not_of(' ') + 1);
+  const std::vector<size_t> widths = column_widths(rows);
+  std::vector<std::string> lines;
+  for (const std::vector<std::string>& row : rows) lines.push_back(aligned_row(row, widths));
   return lines;
 }
 

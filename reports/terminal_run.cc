@@ -57,6 +57,13 @@ std::string labelled(std::string_view label, const std::string& text, size_t dep
   return fmt::format("{:{}}{:<12}{}\n", "", depth, label, text);
 }
 
+/// Only the first line gets the label.
+std::string labelled_block(std::string_view label, const std::vector<std::string>& lines) {
+  std::string text;
+  for (const std::string& line : lines) text += labelled(text.empty() ? label : "", escape::terminal(line));
+  return text;
+}
+
 std::string reproduce_lines(const RunResult& run, const std::vector<std::string>& settings, size_t depth) {
   return labelled("Reproduce:", reproduce_command(run, settings), depth) +
          (run.reproducer.empty() ? "" : labelled("Reproducer:", escape::terminal(run.reproducer), depth));
@@ -98,11 +105,11 @@ class RunReport {
       if (fails_ || options_.all_timeline) add(timeline_section(run_, options_, 0));
       if (fails_ || options_.verbose) add(story_section(run_, options_, 0));
       if (options_.verbose) add(fitted(checks_section(run_, ink_)));
-      add(copies());
+      add(labelled_block("Copies", copies_lines(run_)));
       add(fitted(figures() + scale() + caveats(detail) + checks_line() + identity()));
       add(fitted(prediction_text(run_)));
     }
-    add(fitted(ignored()));
+    if (scenario_ != nullptr) add(fitted(labelled_block("Ignored", scenario_->without_effect)));
     add(indented_lines(run_.trouble, 2));
     if (fails_ || options_.verbose) add(violations_text(run_, options_, 0));
     add(cause_text(run_, options_, 0));
@@ -127,26 +134,7 @@ class RunReport {
     return run_.remedies.empty() ? "" : "\n" + remedies_text(run_.remedies, options_.width());
   }
 
-  std::string scale() const {
-    std::string text;
-    for (const std::string& line : scale_lines(run_))
-      text += labelled(text.empty() ? "Scale" : "", escape::terminal(line));
-    return text;
-  }
-
-  std::string copies() const {
-    std::string text;
-    for (const std::string& line : copies_lines(run_)) text += labelled(text.empty() ? "Copies" : "", line);
-    return text;
-  }
-
-  std::string ignored() const {
-    if (scenario_ == nullptr) return {};
-    std::string text;
-    for (const std::string& sentence : scenario_->without_effect)
-      text += labelled(text.empty() ? "Ignored" : "", escape::terminal(sentence));
-    return text;
-  }
+  std::string scale() const { return labelled_block("Scale", scale_lines(run_)); }
 
   std::string fitted(const std::string& text) const { return wrapped(text, options_.width()); }
 

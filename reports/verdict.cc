@@ -43,11 +43,7 @@ std::string with_rest(std::string word, const SuiteVerdict& verdict) {
 
 }  // namespace
 
-std::string SuiteVerdict::in_capitals() const {
-  std::string text;
-  for (const char c : word) text += c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c;
-  return with_rest(std::move(text), *this);
-}
+std::string SuiteVerdict::in_capitals() const { return with_rest(reports::in_capitals(word), *this); }
 
 std::string SuiteVerdict::in_a_sentence() const { return with_rest(in_small_letters(word), *this); }
 

@@ -54,6 +54,9 @@ std::string counters_text(const std::vector<Details::Counter>& counters);
 /// `wavetank run PATH --seed N --set …`, quoted for a shell.
 std::string reproduce_command(const scenarios::RunResult& run, const std::vector<std::string>& settings);
 
+/// "4.10 s", or "–" without a length.
+inline std::string or_dash(const std::optional<Duration>& length) { return length ? for_people(*length) : "–"; }
+
 /// The `percent` quantile of so many recoveries as a cell shows it: `length`, or "too few runs" if it is simply their
 /// maximum.
 std::string quantile_cell(uint32_t percent, uint64_t recoveries, const std::string& length);

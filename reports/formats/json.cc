@@ -146,9 +146,4 @@ Result<scenarios::SuiteResult> read_results(const JsonValue& document) {
   return suite;
 }
 
-Result<scenarios::SuiteResult> read_results(std::string_view json) {
-  const Result<JsonValue> document = parse_json(json);
-  return document ? read_results(*document) : tl::unexpected(document.error());
-}
-
 }  // namespace wavetank::reports

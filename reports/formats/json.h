@@ -31,8 +31,6 @@ std::string further_run_json(const scenarios::SuiteResult& suite, const scenario
 /// newer schema, and a required member that is missing or wrong; the message names it ("runs[3].episodes[0].began_ns:
 /// …").
 Result<scenarios::SuiteResult> read_results(const JsonValue& document);
-/// The same from text. A syntax error has its line and column.
-Result<scenarios::SuiteResult> read_results(std::string_view json);
 /// The comparison with a baseline that is stored with the results, if any. A damaged one fails: it decides the verdict.
 Result<std::optional<Comparison>> read_comparison(const JsonValue& document);
 /// The member "verification", which the results of `wavetank verify` have. A damaged one fails.

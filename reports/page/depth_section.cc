@@ -30,7 +30,7 @@ void write_episode(Html& html, const RunResult& run, const faults::Episode& epis
     html.text(fmt::format(" at {}: ", clock_text(episode.began)));
     html.element("span", {{"class", episode.censored ? "bad" : ""}}, fate_of(run, episode));
   });
-  write_parts(html, parts_of(run, episode), longest, for_people);
+  write_parts(html, parts_of(run, episode), longest);
 }
 
 const char* status_text(CheckpointStatus status) {
@@ -46,8 +46,6 @@ const char* status_text(CheckpointStatus status) {
   }
   return "?";
 }
-
-std::string or_dash(const std::optional<Duration>& duration) { return duration ? for_people(*duration) : "–"; }
 
 void write_checkpoint(Html& html, const CheckpointRow& row, bool any_unaligned) {
   const bool good = row.status == CheckpointStatus::kCompleted;

@@ -33,7 +33,7 @@ void write_kind(Html& html, const FailureKind& kind, bool name_scenario, bool to
   cell((2 * kind.unfinished > kind.recoveries ? "> " : "") + for_people(kind.typical));
   cell((kind.unfinished > 0 ? "> " : "") + for_people(kind.longest));
   const std::optional<Duration>& limit = kind.scenario->recovery_limit;
-  cell(limit ? for_people(*limit) : "–");
+  cell(or_dash(limit));
   cell(limit ? fmt::format("{} of {}", kind.over, kind.recoveries) : "–", kind.over > 0 && limit ? "bad" : "");
 }
 

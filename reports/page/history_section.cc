@@ -28,8 +28,6 @@ std::string change_text(const TrendPoint& point) {
   return text;
 }
 
-std::string length_text(const std::optional<Duration>& length) { return length ? for_people(*length) : "–"; }
-
 /// The newest builds, the oldest of them first.
 std::vector<TrendPoint> newest(const Trend& trend) {
   const size_t left_out = trend.points.size() > kMostBuilds ? trend.points.size() - kMostBuilds : 0;
@@ -98,8 +96,8 @@ void write_overview(Html& html, const std::vector<const Trend*>& trends) {
     html.element("th", {{"scope", "row"}}, trends[i]->scenario);
     html.in("td", {}, [&] { write_line(html, points); });
     write_number(html, grouped(points.size()));
-    write_number(html, length_text(points.front().p50));
-    write_number(html, length_text(points.back().p50));
+    write_number(html, or_dash(points.front().p50));
+    write_number(html, or_dash(points.back().p50));
     html.element("td", last_change(*trends[i]));
   }
   table.close();
@@ -126,9 +124,9 @@ void write_trend(Html& html, const Trend& trend) {
     });
     write_number(html, grouped(point.runs));
     write_number(html, grouped(point.failing));
-    write_number(html, length_text(point.p50));
-    write_number(html, quantile_cell(99, point.recoveries, length_text(point.p99)));
-    write_number(html, length_text(point.max));
+    write_number(html, or_dash(point.p50));
+    write_number(html, quantile_cell(99, point.recoveries, or_dash(point.p99)));
+    write_number(html, or_dash(point.max));
     html.element("td", change_text(point));
   }
 }

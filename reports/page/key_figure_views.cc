@@ -1,6 +1,5 @@
+// Key figures on a page: tiles for one scenario, and a table for several.
 // A figure has a mark beside its colour, so that its status survives on paper and for a screen reader.
-#include "reports/page/key_figure_views.h"
-
 #include <fmt/format.h>
 
 #include <algorithm>

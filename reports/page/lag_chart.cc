@@ -1,6 +1,5 @@
+// Each variant's output lag over time, with the limit and the faults, in one chart.
 // The chart is plain SVG, so that it prints and needs no script.
-#include "reports/page/lag_chart.h"
-
 #include <fmt/ranges.h>
 
 #include <algorithm>
@@ -8,6 +7,7 @@
 
 #include "reports/page/plot.h"
 #include "reports/page/sections.h"
+#include "reports/variants.h"
 #include "reports/variants_conclusion.h"
 
 namespace wavetank::reports {

@@ -7,8 +7,7 @@
 
 namespace wavetank::reports {
 
-void write_parts(Html& html, const std::vector<RecoveryPart>& parts, Duration longest,
-                 const std::function<std::string(Duration)>& figure) {
+void write_parts(Html& html, const std::vector<RecoveryPart>& parts, Duration longest) {
   html.in("svg", {{"class", "bar"}, {"aria-hidden", "true"}}, [&] {
     Duration before;
     for (const RecoveryPart& part : parts) {
@@ -17,7 +16,7 @@ void write_parts(Html& html, const std::vector<RecoveryPart>& parts, Duration lo
                {"x", percent(static_cast<double>(before.ns), static_cast<double>(longest.ns))},
                {"width", percent(static_cast<double>(part.length.ns), static_cast<double>(longest.ns))},
                {"height", "18"}},
-              [&] { html.element("title", fmt::format("{} {}", part.name, figure(part.length))); });
+              [&] { html.element("title", fmt::format("{} {}", part.name, for_people(part.length))); });
       before += part.length;
     }
   });
@@ -27,7 +26,7 @@ void write_parts(Html& html, const std::vector<RecoveryPart>& parts, Duration lo
     html.in("svg", {{"class", "swatch"}, {"aria-hidden", "true"}}, [&] {
       html.empty("rect", {{"class", std::string(part.style)}, {"width", "12"}, {"height", "12"}, {"y", "2"}});
     });
-    html.text(fmt::format("{} {}", part.name, figure(part.length)));
+    html.text(fmt::format("{} {}", part.name, for_people(part.length)));
   }
 }
 

@@ -1,8 +1,6 @@
 // Bars of what recovery time went into, and what each colour stands for.
 #pragma once
 
-#include <functional>
-#include <string>
 #include <vector>
 
 #include "reports/page/html.h"
@@ -10,9 +8,7 @@
 
 namespace wavetank::reports {
 
-/// A bar on which `longest` would be as wide as the page, and the parts by name with what `figure` says of their
-/// lengths.
-void write_parts(Html& html, const std::vector<RecoveryPart>& parts, Duration longest,
-                 const std::function<std::string(Duration)>& figure);
+/// A bar on which `longest` would be as wide as the page, and the parts by name with their lengths.
+void write_parts(Html& html, const std::vector<RecoveryPart>& parts, Duration longest);
 
 }  // namespace wavetank::reports

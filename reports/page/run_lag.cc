@@ -1,6 +1,5 @@
+// The lag of one run over time, with its faults and limits.
 // The chart is plain SVG, so that it prints and needs no script.
-#include "reports/page/run_lag.h"
-
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -177,7 +176,7 @@ void write_slowest_phases(Html& html, const RunResult& run) {
   if (parts.size() < 2) return;
   html.element("p", {{"class", "axis-name"}},
                run.episodes.size() > 1 ? "Phases of the longest recovery" : "Phases of the recovery");
-  write_parts(html, parts, episode->total(), for_people);
+  write_parts(html, parts, episode->total());
 }
 
 }  // namespace

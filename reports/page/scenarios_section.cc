@@ -72,8 +72,7 @@ void write_row(Html& html, const ScenarioResult& scenario) {
     figure(html, longest_of(scenario.recovery), scenario.recovery.max.ns, over ? "bad" : "");
   else
     figure(html, "–", -1);
-  figure(html, scenario.recovery_limit ? for_people(*scenario.recovery_limit) : "–",
-         scenario.recovery_limit ? scenario.recovery_limit->ns : -1);
+  figure(html, or_dash(scenario.recovery_limit), scenario.recovery_limit ? scenario.recovery_limit->ns : -1);
 }
 
 }  // namespace

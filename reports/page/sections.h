@@ -9,6 +9,7 @@
 #include "reports/page/elements.h"
 #include "reports/page/page.h"
 #include "scenarios/result.h"
+#include "tuning/result/sizing.h"
 
 namespace wavetank::reports {
 
@@ -35,11 +36,27 @@ void write_cause(Html& html, const scenarios::SuiteResult& suite, const scenario
 void write_real_searches(Html& html, const scenarios::SuiteResult& suite);
 void write_predictions(Html& html, const scenarios::SuiteResult& suite);
 
+/// The verdict of one scenario, or the remark that qualifies its pass.
+void write_key_badge(Html& html, const ScenarioFigures& one);
+void write_key_tiles(Html& html, const std::vector<KeyFigure>& figures);
+/// A row for each scenario, in the given order.
+void write_key_table(Html& html, const scenarios::SuiteResult& suite, const std::vector<ScenarioFigures>& all);
+/// A heading and the chart, for the worst run of the scenario that has kept its course. Writes nothing if none has.
+/// `name_scenario`: the page has several.
+void write_run_lag(Html& html, const scenarios::SuiteResult& suite, const ScenarioFigures& scenario,
+                   bool name_scenario);
+
 /// Of a tuning: the answer above, then what it rests on.
 void write_answer(Html& html, const tuning::Tuning& tuning, const std::string& build);
 void write_tuning_curve(Html& html, const tuning::Tuning& tuning);
 void write_candidates(Html& html, const tuning::Tuning& tuning);
 void write_tuning_costs(Html& html, const tuning::Tuning& tuning);
+/// Whether the tuning has one numeric parameter, and a limit whose figure was measured for two of its values.
+bool has_limit_charts(const tuning::Tuning& tuning);
+/// Plots each limited figure against the parameter, with its limit.
+void write_limit_charts(Html& html, const tuning::Tuning& tuning);
+/// The whole page of `tune --size`.
+void write_sizing(Html& html, const tuning::Sizing& sizing, const std::string& build);
 
 void write_opening(Html& html, const Opening& opening);
 void write_remedies(Html& html, const std::vector<scenarios::Remedy>& remedies);
@@ -48,6 +65,8 @@ void write_scale(Html& html, const scenarios::SuiteResult& suite);
 
 /// The whole page of `compare`.
 void write_variants(Html& html, const VariantTable& table, const std::string& build);
+/// Writes nothing if no variant has a lag.
+void write_lag_chart(Html& html, const VariantTable& table);
 
 /// One run: lanes, charts, recoveries, checkpoints, topology. `id` begins the ids of its elements.
 void write_depth(Html& html, const Contents& page, const scenarios::RunResult& run, const std::string& id, bool open);

@@ -1,6 +1,4 @@
 // A sizing: the answer, cost against recovery time, the setups, the headroom, and the lines to paste.
-#include "reports/page/sizing_section.h"
-
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -11,6 +9,7 @@
 #include "reports/ink.h"
 #include "reports/page/plot.h"
 #include "reports/page/sections.h"
+#include "reports/sizing.h"
 #include "reports/tune_text.h"
 
 namespace wavetank::reports {

@@ -4,7 +4,6 @@
 
 #include "reports/page/plot.h"
 #include "reports/page/sections.h"
-#include "reports/page/tuning_limits.h"
 #include "reports/tune_text.h"
 
 namespace wavetank::reports {

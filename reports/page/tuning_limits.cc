@@ -1,6 +1,5 @@
+// The charts of a tuning's limits.
 // The recommended value is drawn with the figure that the answer quotes.
-#include "reports/page/tuning_limits.h"
-
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -8,6 +7,7 @@
 
 #include "reports/page/elements.h"
 #include "reports/page/plot.h"
+#include "reports/page/sections.h"
 
 namespace wavetank::reports {
 namespace {

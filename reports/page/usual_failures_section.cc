@@ -4,7 +4,6 @@
 #include <string>
 #include <vector>
 
-#include "reports/page/key_figure_views.h"
 #include "reports/page/sections.h"
 #include "reports/usual_failures.h"
 #include "reports/words.h"

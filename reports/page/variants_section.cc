@@ -4,7 +4,6 @@
 #include <algorithm>
 
 #include "reports/ink.h"
-#include "reports/page/lag_chart.h"
 #include "reports/page/recovery_share.h"
 #include "reports/page/sections.h"
 #include "reports/variants.h"
@@ -114,8 +113,7 @@ void write_variant_phases(Html& html, const VariantTable& table) {
   html.element("h3", "Mean recovery by phase");
   for (const Variant& variant : table.variants) {
     html.element("p", {{"class", "axis-name"}}, variant_label(variant) + (variant.phases.empty() ? " – none" : ""));
-    if (!variant.phases.empty())
-      write_parts(html, variant.phases, longest, [](Duration length) { return for_people(length); });
+    if (!variant.phases.empty()) write_parts(html, variant.phases, longest);
   }
 }
 

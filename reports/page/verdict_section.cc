@@ -9,8 +9,6 @@
 #include "reports/gate.h"
 #include "reports/ink.h"
 #include "reports/objective.h"
-#include "reports/page/key_figure_views.h"
-#include "reports/page/run_lag.h"
 #include "reports/page/sections.h"
 #include "reports/real_text.h"
 #include "reports/remedy_text.h"

@@ -139,7 +139,7 @@ TEST(Baseline, every_document_for_a_machine_tells_it) {
   EXPECT_NE(to_annotations(contents, "").find("title=smoke regressed against the baseline"), std::string::npos);
   EXPECT_NE(to_junit(contents).find("name=\"against the baseline\""), std::string::npos);
   EXPECT_NE(to_step_summary(contents).find("1 scenario regressed"), std::string::npos);
-  EXPECT_TRUE(read_results(to_json(contents)));
+  EXPECT_TRUE(read_results(parse_json(to_json(contents)).value()));
 }
 
 TEST(Formats, every_one_writes_something_and_endings_differ) {

@@ -53,14 +53,18 @@ RC_GTEST_PROP(JsonRoundTrip, any_suite_reads_back_as_it_was, ()) {
   auto suite = any<SuiteResult>();
   suite.shard = "2/4";
   if (suite.exploration) suite.exploration->meetings = suite.exploration->met.size();
-  const Result<SuiteResult> again = read_results(to_json(suite));
+  const Result<SuiteResult> again = results_in_text(to_json(suite));
   if (!again) RC_FAIL(again.error().message);
   RC_ASSERT(bytes_of(*again) == bytes_of(suite));
 }
 
+Result<SuiteResult> results_in_text(std::string_view json) {
+  return parse_json(json).and_then([](const JsonValue& document) { return read_results(document); });
+}
+
 TEST(JsonRoundTrip, the_examples_read_back_with_seeds_of_64_bits_and_times_that_never_came) {
   const SuiteResult suite = suite_of_one_bad_run();
-  const Result<SuiteResult> again = read_results(to_json(suite));
+  const Result<SuiteResult> again = results_in_text(to_json(suite));
   ASSERT_TRUE(again) << again.error().message;
   EXPECT_EQ(again->runs[0].seed, 18446744073709551615u);
   EXPECT_EQ(again->runs[0].ledger[3].start, Time::never());
@@ -71,14 +75,14 @@ TEST(JsonRoundTrip, the_examples_read_back_with_seeds_of_64_bits_and_times_that_
 TEST(JsonRoundTrip, members_that_are_not_known_are_passed_over) {
   std::string json = to_json(suite_of_one_good_run());
   json.insert(json.find("\"planned\""), "\"from_the_future\": {\"deep\": [1, {}]}, ");
-  EXPECT_TRUE(read_results(json));
+  EXPECT_TRUE(results_in_text(json));
 }
 
 TEST(JsonRoundTrip, results_of_before_a_member_came_are_still_read) {
   std::string json = to_json(suite_of_one_good_run());
   const size_t build = json.find("\"build\"");
   json.replace(build, 7, "\"dwelling\"");
-  EXPECT_EQ(read_results(json)->build, scenarios::Build{});
+  EXPECT_EQ(results_in_text(json)->build, scenarios::Build{});
 }
 
 TEST(RequiredMembers, they_are_whole_names_of_one_struct) {
@@ -106,7 +110,7 @@ TEST(JsonRoundTrip, a_new_member_is_optional_without_being_listed) {
 }
 
 std::string complaint_about(const std::string& json) {
-  const Result<SuiteResult> results = read_results(json);
+  const Result<SuiteResult> results = results_in_text(json);
   return results ? "" : results.error().message;
 }
 
