@@ -9,7 +9,6 @@
 
 #include <cstdlib>
 #include <filesystem>
-#include <span>
 
 #include "cli/program.h"
 #include "wavetank/hash.h"

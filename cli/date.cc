@@ -1,8 +1,6 @@
 // The clock of whoever runs the program, or the moment that reproducible-builds.org's variable names.
 #include "cli/date.h"
 
-#include <fmt/format.h>
-
 #include <charconv>
 #include <cstdio>
 #include <cstdlib>

@@ -1,8 +1,6 @@
 // Writing documents, one format after the other.
 #include "cli/documents.h"
 
-#include <fmt/format.h>
-
 #include <cerrno>
 #include <cstdio>
 #include <cstdlib>

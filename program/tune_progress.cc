@@ -3,8 +3,6 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
-
 #include "env/escape.h"
 #include "reports/ink.h"
 

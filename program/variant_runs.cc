@@ -4,13 +4,10 @@
 #include <algorithm>
 #include <utility>
 
-#include "cli/build.h"
-#include "cli/interruption.h"
 #include "cli/output.h"
 #include "cli/run_one.h"
 #include "env/escape.h"
 #include "program/deciding_settings.h"
-#include "reports/page/page.h"
 #include "scenarios/suite/worst_phase.h"
 #include "scenarios/text/without_effect.h"
 #include "systems/barrier/copies/spec.h"

@@ -21,7 +21,6 @@
 #include "reports/formats/json.h"
 #include "reports/verdict.h"
 #include "reports/verification/verification.h"
-#include "scenarios/text/extends.h"
 #include "systems/built_in.h"
 #include "verify/job/job_input.h"
 #include "verify/result/text.h"

@@ -7,7 +7,6 @@
 
 #include "reports/figure_change.h"
 #include "reports/gate.h"
-#include "reports/ink.h"
 #include "reports/words.h"
 
 namespace wavetank::reports {

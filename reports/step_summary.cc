@@ -14,7 +14,6 @@
 #include "reports/format_remarks.h"
 #include "reports/gate.h"
 #include "reports/github.h"
-#include "reports/ink.h"
 #include "reports/key_figures.h"
 #include "reports/summary.h"
 #include "reports/verdict.h"

@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <boost/math/distributions/students_t.hpp>
-#include <cctype>
 #include <cmath>
 #include <numeric>
 

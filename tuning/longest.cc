@@ -9,7 +9,6 @@
 
 #include "systems/barrier/spec.h"
 #include "systems/pipeline/stream_system.h"
-#include "tuning/measure/job.h"
 
 namespace wavetank::tuning {
 

@@ -1,8 +1,6 @@
 // Flink's options become choices by the key table.
 #include "import/flink/choice.h"
 
-#include <fmt/format.h>
-
 #include "env/escape.h"
 #include "import/flink/flink_text.h"
 

@@ -2,8 +2,6 @@
 // and then the default of the Flink version.
 #include <fmt/format.h>
 
-#include <algorithm>
-#include <cmath>
 #include <set>
 
 #include "env/escape.h"

@@ -1,13 +1,10 @@
 // How the cluster detects failures, provides slots and fails over its JobManager.
-#include <fmt/format.h>
-
 #include <algorithm>
 
 #include "engine/config.h"
 #include "import/flink/choice.h"
 #include "import/flink/flink_text.h"
 #include "import/rounding.h"
-#include "scenarios/scenario.h"
 
 namespace wavetank::imports {
 namespace {

@@ -1,6 +1,4 @@
 // Each client logs "ConsumerConfig values:", and then an indented line "NAME = VALUE" for each setting.
-#include <algorithm>
-
 #include "import/kafka/clients.h"
 #include "import/text.h"
 

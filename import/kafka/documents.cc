@@ -1,5 +1,4 @@
 // The documents of a configuration file, with YAML 1.1's scalars as Java's frameworks read them.
-#include <algorithm>
 #include <cstdlib>
 
 #include "import/kafka/clients.h"

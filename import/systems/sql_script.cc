@@ -1,7 +1,6 @@
 // Only as much of SQL as it takes to find statements, their first words and their quoted options.
 #include "import/systems/sql_script.h"
 
-#include <algorithm>
 #include <utility>
 
 #include "import/job_draft.h"

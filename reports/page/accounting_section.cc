@@ -1,6 +1,4 @@
 // What became of the input of each scenario.
-#include <algorithm>
-
 #include "reports/drops.h"
 #include "reports/ink.h"
 #include "reports/page/sections.h"

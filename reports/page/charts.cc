@@ -1,6 +1,5 @@
 // The charts of a run: what page.js draws with dygraphs, and the same figures as a table.
 #include <algorithm>
-#include <cctype>
 #include <nlohmann/json.hpp>
 
 #include "env/escape.h"

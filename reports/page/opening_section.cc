@@ -1,6 +1,4 @@
 // The answer, the remedies and the scale on a page.
-#include <fmt/ranges.h>
-
 #include <map>
 
 #include "reports/page/sections.h"

@@ -4,7 +4,6 @@
 #include <fmt/format.h>
 
 #include "env/program_name.h"
-#include "reports/glossary.h"
 #include "reports/ink.h"
 #include "reports/page/assets.h"
 #include "reports/page/sections.h"

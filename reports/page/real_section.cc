@@ -3,7 +3,6 @@
 
 #include "reports/page/sections.h"
 #include "reports/real_text.h"
-#include "reports/words.h"
 
 namespace wavetank::reports {
 namespace {

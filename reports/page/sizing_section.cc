@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <cmath>
 
-#include "reports/answer.h"
 #include "reports/ink.h"
 #include "reports/page/plot.h"
 #include "reports/page/sections.h"

@@ -1,6 +1,4 @@
 // What a recommendation rests on: measured costs, closed forms, and how it would change with them.
-#include <cctype>
-
 #include "reports/page/sections.h"
 #include "reports/tune_text.h"
 #include "reports/words.h"

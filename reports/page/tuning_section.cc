@@ -1,5 +1,4 @@
 // A tuning: the answer, and the lines to paste.
-#include "reports/answer.h"
 #include "reports/ink.h"
 #include "reports/page/sections.h"
 #include "reports/tune_text.h"

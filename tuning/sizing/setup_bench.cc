@@ -1,15 +1,11 @@
 // Screening with few runs, and confirmation with new seeds.
 #include "tuning/sizing/setup_bench.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
-#include <cmath>
 
 #include "scenarios/suite/order_statistics.h"
 #include "tuning/measure/job.h"
 #include "tuning/safety.h"
-#include "tuning/sizing/setup_settings.h"
 
 namespace wavetank::tuning {
 namespace {

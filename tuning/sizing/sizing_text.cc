@@ -11,7 +11,6 @@
 #include "scenarios/text/roster.h"
 #include "tuning/flink_config.h"
 #include "tuning/paste.h"
-#include "tuning/safety.h"
 #include "tuning/sizing/setup_settings.h"
 
 namespace wavetank::tuning {
