@@ -49,6 +49,10 @@ T any() {
 
 std::string bytes_of(const SuiteResult& suite) { return std::string(encode(suite).text()); }
 
+Result<SuiteResult> results_in_text(std::string_view json) {
+  return parse_json(json).and_then([](const JsonValue& document) { return read_results(document); });
+}
+
 RC_GTEST_PROP(JsonRoundTrip, any_suite_reads_back_as_it_was, ()) {
   auto suite = any<SuiteResult>();
   suite.shard = "2/4";
@@ -56,10 +60,6 @@ RC_GTEST_PROP(JsonRoundTrip, any_suite_reads_back_as_it_was, ()) {
   const Result<SuiteResult> again = results_in_text(to_json(suite));
   if (!again) RC_FAIL(again.error().message);
   RC_ASSERT(bytes_of(*again) == bytes_of(suite));
-}
-
-Result<SuiteResult> results_in_text(std::string_view json) {
-  return parse_json(json).and_then([](const JsonValue& document) { return read_results(document); });
 }
 
 TEST(JsonRoundTrip, the_examples_read_back_with_seeds_of_64_bits_and_times_that_never_came) {
