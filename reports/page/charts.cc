@@ -213,7 +213,7 @@ void write_charts(Html& html, const RunResult& run, const std::string& id) {
       html.in("figcaption", {}, [&] {
         html.element("strong", chart.title);
         html.element("span", {{"class", "quiet"}}, chart.lead);
-        const Element span(html, "span", {{"class", "legend"}});
+        const Element legend(html, "span", {{"class", "legend"}});
         for (size_t i = 0; i < chart.series.size(); ++i) {
           const Element span(html, "span", {{"class", fmt::format("series series-{}", i)}});
           html.element("span", {{"class", "line"}, {"aria-hidden", "true"}}, "");

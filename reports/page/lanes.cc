@@ -59,9 +59,8 @@ class Axis {
   void lane(std::string_view label, const std::string& spoken, Body&& body, const char* kind = "") {
     const Element div(html_, "div", {{"class", fmt::format("lane {}", kind)}});
     html_.element("span", {{"class", "label"}}, label);
-    const Html::Attributes named = spoken.empty()
-                                       ? Html::Attributes{{"class", "strip"}, {"aria-hidden", "true"}}
-                                       : Html::Attributes{{"class", "strip"}, {"role", "img"}, {"aria-label", spoken}};
+    const Html::Attributes named =
+        spoken.empty() ? Html::Attributes{{"class", "strip"}, {"aria-hidden", "true"}} : drawing("strip", spoken);
     const Element svg(html_, "svg", named);
     // What page.js widens to zoom in: places within it are shares of its width.
     html_.in("svg", {{"class", "zoom"}, {"x", "0"}, {"width", "100%"}, {"height", "100%"}}, body);
