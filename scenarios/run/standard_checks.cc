@@ -82,8 +82,8 @@ void check_calm(const CalmScope& scope, Duration limit, Checker& checker) {
 
 }  // namespace
 
-const InvariantDescription& convergence_description() {
-  static const InvariantDescription kDescription{
+InvariantDescription convergence_description() {
+  return {
       .name = "convergence",
       .sentence = "After all faults end, the system recovers by itself and finishes its work.",
       .checks =
@@ -95,11 +95,10 @@ const InvariantDescription& convergence_description() {
       .causes =
           "Restart attempts are exhausted, checkpoints always time out, the job restarts in a loop, or a lost message "
           "is never retried."};
-  return kDescription;
 }
 
-const InvariantDescription& recovery_time_description() {
-  static const InvariantDescription kDescription{
+InvariantDescription recovery_time_description() {
+  return {
       .name = "recovery-time",
       .sentence = "After a fault, the system recovers within the limit.",
       .checks =
@@ -113,7 +112,6 @@ const InvariantDescription& recovery_time_description() {
       .causes =
           "A long heartbeat timeout, a restart delay that has grown, too few slots while a machine is down, large "
           "state, or too little spare capacity to catch up."};
-  return kDescription;
 }
 
 std::span<const InvariantName> standard_invariants() {

@@ -14,8 +14,8 @@
 
 namespace wavetank::scenarios {
 
-const InvariantDescription& convergence_description();
-const InvariantDescription& recovery_time_description();
+InvariantDescription convergence_description();
+InvariantDescription recovery_time_description();
 std::span<const InvariantName> standard_invariants();
 
 Finding check_convergence(const Convergence& convergence);

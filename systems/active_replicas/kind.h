@@ -5,6 +5,6 @@
 
 namespace wavetank::active_replicas {
 
-const SystemKind& active_replicas_kind();
+SystemKind active_replicas_kind();
 
 }  // namespace wavetank::active_replicas

@@ -145,32 +145,29 @@ class ReplicasSystem final : public pipeline::StreamSystem {
 
 }  // namespace
 
-const SystemKind& active_replicas_kind() {
-  static const SystemKind kKind = [] {
-    SystemKind kind = system_kind<ReplicasSystem>("active-replicas", event_types(), message_types());
-    kind.summary = "Two or three copies of each task process the same input, so losing one causes no output gap.";
-    kind.traits = &system_traits();
-    kind.example = kReplicasExample;
-    kind.differences = kafka::log_difference_names();
-    kind.invariants = {
-        {kCopiesAgree, kCopiesAgreeSentence,
-         "Each copy reports a hash of its output, sequence numbers and watermark after every round, and of its "
-         "operators' state after every 64th. Rebuilt and replaying copies are compared too.\n\n"
-         "It is usually broken by a decision that depends on timing, or by state that a snapshot omits."},
-        {kFailureMasked, kFailureMaskedSentence,
-         "A copy counts from when it has caught up until a fault touches its worker. While every task has such a copy "
-         "and the brokers are undisturbed, a round may stall for one second, two retransmission timeouts and twice its "
-         "fault-free time.\n\n"
-         "It is usually broken by waiting for a dead copy, or by giving up a live one."},
-        {kRedundancy, kRedundancySentence,
-         "At the end of the run, no free slot could give a task a missing copy or move one out of a shared zone. The "
-         "check is not exercised if a coordinator had too little undisturbed time for that."},
-        name_of(pipeline::late_verdicts_description())};
-    kind.invariants.push_back(scenarios::SpontaneousFailures::kInvariant);
-    pipeline::add_shared_vocabulary(kind);
-    return kind;
-  }();
-  return kKind;
+SystemKind active_replicas_kind() {
+  SystemKind kind = system_kind<ReplicasSystem>("active-replicas", event_types(), message_types());
+  kind.summary = "Two or three copies of each task process the same input, so losing one causes no output gap.";
+  kind.traits = &system_traits();
+  kind.example = kReplicasExample;
+  kind.differences = kafka::log_difference_names();
+  kind.invariants = {
+      {kCopiesAgree, kCopiesAgreeSentence,
+       "Each copy reports a hash of its output, sequence numbers and watermark after every round, and of its "
+       "operators' state after every 64th. Rebuilt and replaying copies are compared too.\n\n"
+       "It is usually broken by a decision that depends on timing, or by state that a snapshot omits."},
+      {kFailureMasked, kFailureMaskedSentence,
+       "A copy counts from when it has caught up until a fault touches its worker. While every task has such a copy "
+       "and the brokers are undisturbed, a round may stall for one second, two retransmission timeouts and twice its "
+       "fault-free time.\n\n"
+       "It is usually broken by waiting for a dead copy, or by giving up a live one."},
+      {kRedundancy, kRedundancySentence,
+       "At the end of the run, no free slot could give a task a missing copy or move one out of a shared zone. The "
+       "check is not exercised if a coordinator had too little undisturbed time for that."},
+      name_of(pipeline::late_verdicts_description())};
+  kind.invariants.push_back(scenarios::SpontaneousFailures::kInvariant);
+  pipeline::add_shared_vocabulary(kind);
+  return kind;
 }
 
 }  // namespace wavetank::active_replicas

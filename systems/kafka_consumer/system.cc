@@ -280,25 +280,22 @@ class KafkaConsumerSystem final : public pipeline::StreamSystem {
 
 }  // namespace
 
-const SystemKind& kafka_consumer_kind() {
-  static const SystemKind kKind = [] {
-    std::vector<EventType> events = consumer_events();
-    std::ranges::copy(kafka::coordinator_events(), std::back_inserter(events));
-    std::vector<MessageName> messages = kafka::coordinator_messages();
-    for (const std::string_view name : {kafka::ConsumerHeartbeat::kName, kafka::ConsumerAssignment::kName})
-      messages.push_back({.name = name, .frequent = true});
-    SystemKind kind = system_kind<KafkaConsumerSystem>("kafka-consumer", std::move(events), std::move(messages));
-    kind.summary = "A Kafka consumer group whose members poll, process, and write to a topic or a database.";
-    kind.differences = kafka::log_difference_names();
-    std::ranges::copy(difference_names(), std::back_inserter(kind.differences));
-    kind.invariants = {kPartitionOwnership, scenarios::SpontaneousFailures::kInvariant};
-    std::ranges::copy(kafka::coordinator_invariant_names(), std::back_inserter(kind.invariants));
-    kind.traits = &system_traits();
-    kind.example = kStarter;
-    pipeline::add_shared_vocabulary(kind);
-    return kind;
-  }();
-  return kKind;
+SystemKind kafka_consumer_kind() {
+  std::vector<EventType> events = consumer_events();
+  std::ranges::copy(kafka::coordinator_events(), std::back_inserter(events));
+  std::vector<MessageName> messages = kafka::coordinator_messages();
+  for (const std::string_view name : {kafka::ConsumerHeartbeat::kName, kafka::ConsumerAssignment::kName})
+    messages.push_back({.name = name, .frequent = true});
+  SystemKind kind = system_kind<KafkaConsumerSystem>("kafka-consumer", std::move(events), std::move(messages));
+  kind.summary = "A Kafka consumer group whose members poll, process, and write to a topic or a database.";
+  kind.differences = kafka::log_difference_names();
+  std::ranges::copy(difference_names(), std::back_inserter(kind.differences));
+  kind.invariants = {kPartitionOwnership, scenarios::SpontaneousFailures::kInvariant};
+  std::ranges::copy(kafka::coordinator_invariant_names(), std::back_inserter(kind.invariants));
+  kind.traits = &system_traits();
+  kind.example = kStarter;
+  pipeline::add_shared_vocabulary(kind);
+  return kind;
 }
 
 }  // namespace wavetank::kafka_consumer

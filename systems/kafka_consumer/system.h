@@ -8,7 +8,7 @@
 
 namespace wavetank::kafka_consumer {
 
-const SystemKind& kafka_consumer_kind();
+SystemKind kafka_consumer_kind();
 
 std::unique_ptr<Instance> make_run(Run& run, const ConsumerConfig& config);
 

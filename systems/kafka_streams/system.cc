@@ -221,28 +221,25 @@ class KafkaStreamsSystem final : public pipeline::StreamSystem, public pipeline:
 
 }  // namespace
 
-const SystemKind& kafka_streams_kind() {
-  static const SystemKind kKind = [] {
-    std::vector<EventType> events = streams_events();
-    std::ranges::copy(kafka::coordinator_events(), std::back_inserter(events));
-    std::vector<MessageName> messages = streams_messages();
-    std::ranges::copy(kafka::coordinator_messages(), std::back_inserter(messages));
-    SystemKind kind = system_kind<KafkaStreamsSystem>("kafka-streams", std::move(events), std::move(messages));
-    kind.summary = "Kafka Streams: a consumer group of instances whose stores are backed by changelogs.";
-    kind.differences = kafka::log_difference_names();
-    kind.differences.insert(kind.differences.end(),
-                            {pipeline::kKafkaTimeoutLimits, pipeline::kRocksDbDiskError, kChangelogWeight,
-                             kFinalResultInFlight, kUncommittedStore, kReopenedUpdates, kSharedJoins, kCopartitioning,
-                             kStaleEndOffset, pipeline::kAddedPartitions});
-    kind.invariants = invariant_names();
-    kind.invariants.push_back(scenarios::SpontaneousFailures::kInvariant);
-    std::ranges::copy(kafka::coordinator_invariant_names(), std::back_inserter(kind.invariants));
-    kind.traits = &system_traits();
-    kind.example = kExample;
-    pipeline::add_shared_vocabulary(kind);
-    return kind;
-  }();
-  return kKind;
+SystemKind kafka_streams_kind() {
+  std::vector<EventType> events = streams_events();
+  std::ranges::copy(kafka::coordinator_events(), std::back_inserter(events));
+  std::vector<MessageName> messages = streams_messages();
+  std::ranges::copy(kafka::coordinator_messages(), std::back_inserter(messages));
+  SystemKind kind = system_kind<KafkaStreamsSystem>("kafka-streams", std::move(events), std::move(messages));
+  kind.summary = "Kafka Streams: a consumer group of instances whose stores are backed by changelogs.";
+  kind.differences = kafka::log_difference_names();
+  kind.differences.insert(kind.differences.end(),
+                          {pipeline::kKafkaTimeoutLimits, pipeline::kRocksDbDiskError, kChangelogWeight,
+                           kFinalResultInFlight, kUncommittedStore, kReopenedUpdates, kSharedJoins, kCopartitioning,
+                           kStaleEndOffset, pipeline::kAddedPartitions});
+  kind.invariants = invariant_names();
+  kind.invariants.push_back(scenarios::SpontaneousFailures::kInvariant);
+  std::ranges::copy(kafka::coordinator_invariant_names(), std::back_inserter(kind.invariants));
+  kind.traits = &system_traits();
+  kind.example = kExample;
+  pipeline::add_shared_vocabulary(kind);
+  return kind;
 }
 
 }  // namespace wavetank::kafka_streams

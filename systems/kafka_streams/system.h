@@ -8,7 +8,7 @@
 
 namespace wavetank::kafka_streams {
 
-const SystemKind& kafka_streams_kind();
+SystemKind kafka_streams_kind();
 
 std::unique_ptr<Instance> make_run(Run& run, const StreamsConfig& config);
 

@@ -211,20 +211,17 @@ class SparkSystem final : public pipeline::StreamSystem, public pipeline::Tunabl
 
 }  // namespace
 
-const SystemKind& spark_kind() {
-  static const SystemKind kKind = [] {
-    SystemKind kind = system_kind<SparkSystem>("spark", event_types(), message_types());
-    kind.summary = "Spark Structured Streaming: micro-batches between an offset log and a commit log.";
-    kind.differences = kafka::log_difference_names();
-    std::ranges::copy(difference_names(), std::back_inserter(kind.differences));
-    kind.invariants = invariant_names();
-    kind.invariants.push_back(scenarios::SpontaneousFailures::kInvariant);
-    kind.traits = &system_traits();
-    kind.example = kExample;
-    pipeline::add_shared_vocabulary(kind);
-    return kind;
-  }();
-  return kKind;
+SystemKind spark_kind() {
+  SystemKind kind = system_kind<SparkSystem>("spark", event_types(), message_types());
+  kind.summary = "Spark Structured Streaming: micro-batches between an offset log and a commit log.";
+  kind.differences = kafka::log_difference_names();
+  std::ranges::copy(difference_names(), std::back_inserter(kind.differences));
+  kind.invariants = invariant_names();
+  kind.invariants.push_back(scenarios::SpontaneousFailures::kInvariant);
+  kind.traits = &system_traits();
+  kind.example = kExample;
+  pipeline::add_shared_vocabulary(kind);
+  return kind;
 }
 
 }  // namespace wavetank::spark

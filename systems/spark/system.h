@@ -7,7 +7,7 @@ namespace wavetank::spark {
 
 struct Config;
 
-const SystemKind& spark_kind();
+SystemKind spark_kind();
 
 /// One run. `config` outlives the instance.
 std::unique_ptr<Instance> make_instance(Run& run, const Config& config);

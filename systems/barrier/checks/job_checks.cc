@@ -124,8 +124,8 @@ void JobChecks::add_log_invariants(const pipeline::ReadBack& run, const pipeline
       return records.earliest_from({topic, partition}, offset);
     };
   }
-  const scenarios::InvariantDescription& order = pipeline::key_order_description();
-  all.push_back(scenarios::final_invariant({order.name, order.sentence}, [this, &order, waivers](const Availability&) {
+  const scenarios::InvariantDescription order = pipeline::key_order_description();
+  all.push_back(scenarios::final_invariant({order.name, order.sentence}, [this, order, waivers](const Availability&) {
     return pipeline::judge_sinks(order, pipeline::check_key_order, gathered_->outputs, waivers);
   }));
   all.push_back(check_transaction_outcome(controls, waivers));

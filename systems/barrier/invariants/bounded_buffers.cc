@@ -84,20 +84,18 @@ class BoundedBuffers final : public Invariant {
 
 }  // namespace
 
-const scenarios::InvariantDescription& bounded_buffers_description() {
-  static const scenarios::InvariantDescription kDescription{
-      .name = "bounded-buffers",
-      .sentence = "Tasks respect backpressure, and no buffer or queue exceeds its limit.",
-      .checks =
-          "With each snapshot, a task reports its peak counts of buffered frames, unacknowledged frames, records "
-          "waiting for credit and sink batches in flight. These are compared with the configured credits and "
-          "limits. The queues of brokers, stores and clients are compared with `engine.queues`.",
-      .witness = "The task and attempt, or the node and partition, with the observed count and its limit.",
-      .causes =
-          "A sender ignores credit, a receiver grants more than it can buffer, or a task keeps processing under "
-          "backpressure.",
-      .waivers = {pipeline::waiver(pipeline::WaiverReason::kFanOut, "records waiting for credit")}};
-  return kDescription;
+scenarios::InvariantDescription bounded_buffers_description() {
+  return {.name = "bounded-buffers",
+          .sentence = "Tasks respect backpressure, and no buffer or queue exceeds its limit.",
+          .checks =
+              "With each snapshot, a task reports its peak counts of buffered frames, unacknowledged frames, records "
+              "waiting for credit and sink batches in flight. These are compared with the configured credits and "
+              "limits. The queues of brokers, stores and clients are compared with `engine.queues`.",
+          .witness = "The task and attempt, or the node and partition, with the observed count and its limit.",
+          .causes =
+              "A sender ignores credit, a receiver grants more than it can buffer, or a task keeps processing under "
+              "backpressure.",
+          .waivers = {pipeline::waiver(pipeline::WaiverReason::kFanOut, "records waiting for credit")}};
 }
 
 NamedInvariant check_bounded_buffers(const BufferLimits& limits) {

@@ -292,24 +292,22 @@ class ChannelProgress final : public Invariant {
 
 }  // namespace
 
-const scenarios::InvariantDescription& channel_progress_description() {
-  static const scenarios::InvariantDescription kDescription{
-      .name = "channel-progress",
-      .sentence = "No channel between two tasks deadlocks.",
-      .checks =
-          "The healthy time for which a barrier stays in a channel, or a backpressured source neither reads nor "
-          "emits the barrier of a pending checkpoint. The clock also stops while a sink, function or lookup is "
-          "backpressured or a task "
-          "aligns an older checkpoint. The limit is one retransmission (`engine.channel.resend_max`) plus the time "
-          "for one core and one link to handle all input and state twice.",
-      .witness =
-          "The channel or source, the checkpoint and the length of the stall. The deadlocked channel is the named "
-          "one or lies downstream of it.",
-      .causes = "A lost frame is never retransmitted, or lost credit is never requested again.",
-      .needs = kChannelProgressNeeds,
-      .waivers = {pipeline::waiver(pipeline::WaiverReason::kLossyNetwork, "overdue barriers"),
-                  pipeline::waiver(pipeline::WaiverReason::kExpiredTooSoon, "undelivered barriers")}};
-  return kDescription;
+scenarios::InvariantDescription channel_progress_description() {
+  return {.name = "channel-progress",
+          .sentence = "No channel between two tasks deadlocks.",
+          .checks =
+              "The healthy time for which a barrier stays in a channel, or a backpressured source neither reads nor "
+              "emits the barrier of a pending checkpoint. The clock also stops while a sink, function or lookup is "
+              "backpressured or a task "
+              "aligns an older checkpoint. The limit is one retransmission (`engine.channel.resend_max`) plus the time "
+              "for one core and one link to handle all input and state twice.",
+          .witness =
+              "The channel or source, the checkpoint and the length of the stall. The deadlocked channel is the named "
+              "one or lies downstream of it.",
+          .causes = "A lost frame is never retransmitted, or lost credit is never requested again.",
+          .needs = kChannelProgressNeeds,
+          .waivers = {pipeline::waiver(pipeline::WaiverReason::kLossyNetwork, "overdue barriers"),
+                      pipeline::waiver(pipeline::WaiverReason::kExpiredTooSoon, "undelivered barriers")}};
 }
 
 NamedInvariant check_channel_progress(const Topology& topology, ChannelProgressInputs inputs) {

@@ -293,24 +293,22 @@ class CheckpointLiveness final : public Invariant {
 
 }  // namespace
 
-const scenarios::InvariantDescription& checkpoint_liveness_description() {
-  static const scenarios::InvariantDescription kDescription{
-      .name = "checkpoint-liveness",
-      .sentence = "A running job keeps reading input and completing checkpoints, or it fails.",
-      .checks =
-          "The healthy time until the next checkpoint is triggered, until one completes, and until the sources "
-          "read available input. Each limit follows from the checkpoint interval, timeout, minimum pause and "
-          "tolerable failures, plus 4 s (10 s with a lossy network or a throttling store). The job must not fail "
-          "before it exceeds the tolerable failures. With unaligned checkpoints, `channel-progress` limits the "
-          "time for which a source is backpressured; with aligned ones, each checkpoint that expires meanwhile "
-          "restarts the time to read.",
-      .witness = "What stalled, when, and for how long.",
-      .causes =
-          "A checkpoint failure is not counted, a pending checkpoint never expires, or the coordinator stays "
-          "suspended after the store recovers.",
-      .needs = kLivenessNeeds,
-      .waivers = {pipeline::waiver(pipeline::WaiverReason::kUnavailable, "stalls")}};
-  return kDescription;
+scenarios::InvariantDescription checkpoint_liveness_description() {
+  return {.name = "checkpoint-liveness",
+          .sentence = "A running job keeps reading input and completing checkpoints, or it fails.",
+          .checks =
+              "The healthy time until the next checkpoint is triggered, until one completes, and until the sources "
+              "read available input. Each limit follows from the checkpoint interval, timeout, minimum pause and "
+              "tolerable failures, plus 4 s (10 s with a lossy network or a throttling store). The job must not fail "
+              "before it exceeds the tolerable failures. With unaligned checkpoints, `channel-progress` limits the "
+              "time for which a source is backpressured; with aligned ones, each checkpoint that expires meanwhile "
+              "restarts the time to read.",
+          .witness = "What stalled, when, and for how long.",
+          .causes =
+              "A checkpoint failure is not counted, a pending checkpoint never expires, or the coordinator stays "
+              "suspended after the store recovers.",
+          .needs = kLivenessNeeds,
+          .waivers = {pipeline::waiver(pipeline::WaiverReason::kUnavailable, "stalls")}};
 }
 
 NamedInvariant check_checkpoint_liveness(const LivenessInputs& inputs) {

@@ -85,14 +85,12 @@ class CommitAfterCheckpoint final : public Invariant {
 
 }  // namespace
 
-const scenarios::InvariantDescription& commit_after_checkpoint_description() {
-  static const scenarios::InvariantDescription kDescription{
-      .name = "commit-after-checkpoint",
-      .sentence = "A transaction is committed only after its checkpoint has completed.",
-      .checks = "Every commit that a broker or sink reports is compared with the checkpoints completed by then.",
-      .witness = "The transaction and its partition, or the sink task and the checkpoint that it committed.",
-      .causes = "A sink treats an abort or its own acknowledgement as the completion notification."};
-  return kDescription;
+scenarios::InvariantDescription commit_after_checkpoint_description() {
+  return {.name = "commit-after-checkpoint",
+          .sentence = "A transaction is committed only after its checkpoint has completed.",
+          .checks = "Every commit that a broker or sink reports is compared with the checkpoints completed by then.",
+          .witness = "The transaction and its partition, or the sink task and the checkpoint that it committed.",
+          .causes = "A sink treats an abort or its own acknowledgement as the completion notification."};
 }
 
 NamedInvariant check_commit_after_checkpoint() {

@@ -416,8 +416,8 @@ class ConsistentCut final : public Invariant {
 
 }  // namespace
 
-const scenarios::InvariantDescription& consistent_cut_description() {
-  static const scenarios::InvariantDescription kDescription{
+scenarios::InvariantDescription consistent_cut_description() {
+  return {
       .name = "consistent-cut",
       .sentence = "A completed checkpoint reflects exactly the input up to its source offsets.",
       .checks =
@@ -435,7 +435,6 @@ const scenarios::InvariantDescription& consistent_cut_description() {
       .waivers = {pipeline::waiver(pipeline::WaiverReason::kAtLeastOnceMode, "records that overtook a barrier"),
                   pipeline::waiver(pipeline::WaiverReason::kNoAccounting, "operator state"),
                   pipeline::waiver(pipeline::WaiverReason::kLogUnreadable, "source offsets")}};
-  return kDescription;
 }
 
 NamedInvariant check_consistent_cut(const Topology& topology, InputLog log, const pipeline::WaiverReasons& of_run) {

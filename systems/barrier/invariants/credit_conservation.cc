@@ -161,22 +161,20 @@ class CreditConservation final : public Invariant {
 
 }  // namespace
 
-const scenarios::InvariantDescription& credit_conservation_description() {
-  static const scenarios::InvariantDescription kDescription{
-      .name = "credit-conservation",
-      .sentence = "No channel loses or duplicates a frame or a flow-control credit.",
-      .checks =
-          "Both ends of each channel report their counters with every snapshot. The receiver's granted, consumed "
-          "and buffered counts must add up to the configured credits. The sender's counts must agree with the "
-          "receiver's acknowledgements, and it may exceed its credit by one frame to request more. Frames, records "
-          "and fingerprints before a barrier must match at both ends.",
-      .witness =
-          "The channel, the attempt and the counters that disagree. The error occurred between the reported "
-          "snapshot and the previous one.",
-      .causes =
-          "Credit is not returned for a duplicated or rejected frame, credit is counted twice, or a frame is lost "
-          "or consumed twice."};
-  return kDescription;
+scenarios::InvariantDescription credit_conservation_description() {
+  return {.name = "credit-conservation",
+          .sentence = "No channel loses or duplicates a frame or a flow-control credit.",
+          .checks =
+              "Both ends of each channel report their counters with every snapshot. The receiver's granted, consumed "
+              "and buffered counts must add up to the configured credits. The sender's counts must agree with the "
+              "receiver's acknowledgements, and it may exceed its credit by one frame to request more. Frames, records "
+              "and fingerprints before a barrier must match at both ends.",
+          .witness =
+              "The channel, the attempt and the counters that disagree. The error occurred between the reported "
+              "snapshot and the previous one.",
+          .causes =
+              "Credit is not returned for a duplicated or rejected frame, credit is counted twice, or a frame is lost "
+              "or consumed twice."};
 }
 
 NamedInvariant check_credit_conservation(const Topology& topology, uint32_t credits) {

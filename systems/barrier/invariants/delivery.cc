@@ -112,23 +112,21 @@ class Delivery final : public Invariant {
 
 }  // namespace
 
-const scenarios::InvariantDescription& delivery_description() {
-  static const scenarios::InvariantDescription kDescription{
-      .name = "delivery",
-      .sentence = "Output becomes readable soon after its checkpoint completes.",
-      .checks =
-          "The healthy time from the completion of the first checkpoint that covers a result's input until a "
-          "read-committed consumer sees the result. The limit is 5 s, plus request retries on a lossy "
-          "network, the longest checkpoint in that period, and the time to transfer the output. A result behind "
-          "another task's transaction in the same partition is due only when that transaction is.",
-      .witness = "The output partition, the checkpoint, its completion time, and when its output became readable.",
-      .causes =
-          "A sink keeps transactions open, a completion notification is lost, or an abandoned transaction blocks "
-          "consumers.",
-      .needs = kDeliveryNeeds,
-      .waivers = {pipeline::waiver(pipeline::WaiverReason::kUnavailable, "late output"),
-                  pipeline::waiver(pipeline::WaiverReason::kLogUnreadable, "")}};
-  return kDescription;
+scenarios::InvariantDescription delivery_description() {
+  return {.name = "delivery",
+          .sentence = "Output becomes readable soon after its checkpoint completes.",
+          .checks =
+              "The healthy time from the completion of the first checkpoint that covers a result's input until a "
+              "read-committed consumer sees the result. The limit is 5 s, plus request retries on a lossy "
+              "network, the longest checkpoint in that period, and the time to transfer the output. A result behind "
+              "another task's transaction in the same partition is due only when that transaction is.",
+          .witness = "The output partition, the checkpoint, its completion time, and when its output became readable.",
+          .causes =
+              "A sink keeps transactions open, a completion notification is lost, or an abandoned transaction blocks "
+              "consumers.",
+          .needs = kDeliveryNeeds,
+          .waivers = {pipeline::waiver(pipeline::WaiverReason::kUnavailable, "late output"),
+                      pipeline::waiver(pipeline::WaiverReason::kLogUnreadable, "")}};
 }
 
 NamedInvariant check_delivery(DeliveryInputs inputs, const pipeline::WaiverReasons& of_run) {

@@ -140,20 +140,18 @@ class Fencing final : public Invariant {
 
 }  // namespace
 
-const scenarios::InvariantDescription& fencing_description() {
-  static const scenarios::InvariantDescription kDescription{
-      .name = "fencing",
-      .sentence = "A newer epoch or attempt fences all older ones.",
-      .checks =
-          "Coordinator epochs and attempt numbers must increase, and only the latest attempt may take checkpoints. "
-          "No checkpoint may be triggered while a region is down, or complete after a region has restarted from an "
-          "older one. "
-          "Brokers may fence only older producer epochs. In the output log, no transaction marker may follow the "
-          "start of a newer epoch of its producer.",
-      .witness = "The stale epoch or attempt, its action, and the newer one.",
-      .causes = "An epoch is used before it is durable, or an epoch comparison accepts stale values.",
-      .waivers = {pipeline::waiver(pipeline::WaiverReason::kLogUnreadable, "transaction markers")}};
-  return kDescription;
+scenarios::InvariantDescription fencing_description() {
+  return {.name = "fencing",
+          .sentence = "A newer epoch or attempt fences all older ones.",
+          .checks =
+              "Coordinator epochs and attempt numbers must increase, and only the latest attempt may take checkpoints. "
+              "No checkpoint may be triggered while a region is down, or complete after a region has restarted from an "
+              "older one. "
+              "Brokers may fence only older producer epochs. In the output log, no transaction marker may follow the "
+              "start of a newer epoch of its producer.",
+          .witness = "The stale epoch or attempt, its action, and the newer one.",
+          .causes = "An epoch is used before it is durable, or an epoch comparison accepts stale values.",
+          .waivers = {pipeline::waiver(pipeline::WaiverReason::kLogUnreadable, "transaction markers")}};
 }
 
 NamedInvariant check_fencing(std::vector<pipeline::ControlEvidence> controls, const pipeline::WaiverReasons& of_run) {

@@ -123,19 +123,17 @@ class HeldChannels final : public Invariant {
 
 }  // namespace
 
-const scenarios::InvariantDescription& held_channels_description() {
-  static const scenarios::InvariantDescription kDescription{
-      .name = "held-channels",
-      .sentence = "A task unblocks its input channels soon after a checkpoint is aborted.",
-      .checks =
-          "The healthy time for which a task keeps aligning barriers after the coordinator aborts the checkpoint. "
-          "The limit is 5 s plus the time to process one buffer. A task must not abandon a checkpoint that was not "
-          "aborted.",
-      .witness = "The task, the checkpoint and the period in which channels stayed blocked.",
-      .causes = "The abort notification is lost and not retried.",
-      .needs = kHeldChannelsNeeds,
-      .waivers = {pipeline::waiver(pipeline::WaiverReason::kUnavailable, "long alignments")}};
-  return kDescription;
+scenarios::InvariantDescription held_channels_description() {
+  return {.name = "held-channels",
+          .sentence = "A task unblocks its input channels soon after a checkpoint is aborted.",
+          .checks =
+              "The healthy time for which a task keeps aligning barriers after the coordinator aborts the checkpoint. "
+              "The limit is 5 s plus the time to process one buffer. A task must not abandon a checkpoint that was not "
+              "aborted.",
+          .witness = "The task, the checkpoint and the period in which channels stayed blocked.",
+          .causes = "The abort notification is lost and not retried.",
+          .needs = kHeldChannelsNeeds,
+          .waivers = {pipeline::waiver(pipeline::WaiverReason::kUnavailable, "long alignments")}};
 }
 
 NamedInvariant check_held_channels(Duration longest_work) {

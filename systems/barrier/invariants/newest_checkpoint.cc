@@ -94,20 +94,18 @@ class NewestCheckpoint final : public Invariant {
 
 }  // namespace
 
-const scenarios::InvariantDescription& newest_checkpoint_description() {
-  static const scenarios::InvariantDescription kDescription{
-      .name = "newest-checkpoint",
-      .sentence = "The job restarts from the latest completed checkpoint that is readable.",
-      .checks =
-          "The checkpoint that each attempt restores is compared with those that had completed. An older one is "
-          "allowed only with `engine.checkpoint.rollback`, after the newer one proved unusable. No checkpoint may "
-          "be unreadable unless a fault affected a disk.",
-      .witness = "The attempt, the checkpoint that it restored, and the correct one.",
-      .causes =
-          "Retained checkpoints are ordered incorrectly, or a checkpoint pointer is lost or written for an aborted "
-          "checkpoint.",
-      .waivers = {pipeline::waiver(pipeline::WaiverReason::kStoreFault, "checkpoint readability")}};
-  return kDescription;
+scenarios::InvariantDescription newest_checkpoint_description() {
+  return {.name = "newest-checkpoint",
+          .sentence = "The job restarts from the latest completed checkpoint that is readable.",
+          .checks =
+              "The checkpoint that each attempt restores is compared with those that had completed. An older one is "
+              "allowed only with `engine.checkpoint.rollback`, after the newer one proved unusable. No checkpoint may "
+              "be unreadable unless a fault affected a disk.",
+          .witness = "The attempt, the checkpoint that it restored, and the correct one.",
+          .causes =
+              "Retained checkpoints are ordered incorrectly, or a checkpoint pointer is lost or written for an aborted "
+              "checkpoint.",
+          .waivers = {pipeline::waiver(pipeline::WaiverReason::kStoreFault, "checkpoint readability")}};
 }
 
 NamedInvariant check_newest_checkpoint(const NewestCheckpointInputs& inputs) {

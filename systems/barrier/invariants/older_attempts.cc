@@ -125,19 +125,17 @@ class OlderAttempts final : public Invariant {
 
 }  // namespace
 
-const scenarios::InvariantDescription& older_attempts_description() {
-  static const scenarios::InvariantDescription kDescription{
-      .name = "older-attempts",
-      .sentence = "Tasks of an old attempt stop soon after a new attempt is deployed.",
-      .checks =
-          "The healthy time for which a task keeps running after a newer attempt of the job or of its region is "
-          "deployed. The limit is the "
-          "heartbeat timeout plus one heartbeat interval plus 5 s. The task's own node must be available too.",
-      .witness = "The task, its attempt, when it stopped, and the newer attempt.",
-      .causes = "A worker executes a delayed deployment request, or keeps its tasks when it registers again.",
-      .needs = kOlderAttemptsNeeds,
-      .waivers = {pipeline::waiver(pipeline::WaiverReason::kUnavailable, "zombie tasks")}};
-  return kDescription;
+scenarios::InvariantDescription older_attempts_description() {
+  return {.name = "older-attempts",
+          .sentence = "Tasks of an old attempt stop soon after a new attempt is deployed.",
+          .checks =
+              "The healthy time for which a task keeps running after a newer attempt of the job or of its region is "
+              "deployed. The limit is the "
+              "heartbeat timeout plus one heartbeat interval plus 5 s. The task's own node must be available too.",
+          .witness = "The task, its attempt, when it stopped, and the newer attempt.",
+          .causes = "A worker executes a delayed deployment request, or keeps its tasks when it registers again.",
+          .needs = kOlderAttemptsNeeds,
+          .waivers = {pipeline::waiver(pipeline::WaiverReason::kUnavailable, "zombie tasks")}};
 }
 
 NamedInvariant check_older_attempts(Duration silence) {

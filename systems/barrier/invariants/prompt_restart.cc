@@ -134,19 +134,17 @@ class PromptRestart final : public Invariant {
 
 }  // namespace
 
-const scenarios::InvariantDescription& prompt_restart_description() {
-  static const scenarios::InvariantDescription kDescription{
-      .name = "prompt-restart",
-      .sentence = "A failed job is redeployed once the restart delay is over and enough slots exist.",
-      .checks =
-          "The healthy time from the end of the restart delay, or from the registration of enough workers, until "
-          "the next deployment. The limit is 5 s plus the time to retry and complete the read of the checkpoint "
-          "metadata. A slot request must not fail while enough slots are registered.",
-      .witness = "When the job could have been deployed, and the delay.",
-      .causes = "The coordinator waits for a worker that the job does not need, or for a reply that never arrives.",
-      .needs = kPromptRestartNeeds,
-      .waivers = {pipeline::waiver(pipeline::WaiverReason::kUnavailable, "late deployments")}};
-  return kDescription;
+scenarios::InvariantDescription prompt_restart_description() {
+  return {.name = "prompt-restart",
+          .sentence = "A failed job is redeployed once the restart delay is over and enough slots exist.",
+          .checks =
+              "The healthy time from the end of the restart delay, or from the registration of enough workers, until "
+              "the next deployment. The limit is 5 s plus the time to retry and complete the read of the checkpoint "
+              "metadata. A slot request must not fail while enough slots are registered.",
+          .witness = "When the job could have been deployed, and the delay.",
+          .causes = "The coordinator waits for a worker that the job does not need, or for a reply that never arrives.",
+          .needs = kPromptRestartNeeds,
+          .waivers = {pipeline::waiver(pipeline::WaiverReason::kUnavailable, "late deployments")}};
 }
 
 NamedInvariant check_prompt_restart(const PromptRestartInputs& inputs) {

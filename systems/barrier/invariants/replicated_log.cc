@@ -422,8 +422,8 @@ class ReplicatedLog final : public Invariant {
 
 }  // namespace
 
-const scenarios::InvariantDescription& replicated_log_description() {
-  static const scenarios::InvariantDescription kDescription{
+scenarios::InvariantDescription replicated_log_description() {
+  return {
       .name = "replicated-log",
       .sentence = "Replicas agree on their log, and a committed entry is never lost.",
       .checks =
@@ -439,7 +439,6 @@ const scenarios::InvariantDescription& replicated_log_description() {
           "older term that is committed too early.",
       .waivers = {pipeline::waiver(pipeline::WaiverReason::kDiskDamaged, "log readability"),
                   pipeline::waiver(pipeline::WaiverReason::kSecondInstance, "client offsets")}};
-  return kDescription;
 }
 
 NamedInvariant check_replicated_log(const ReplicatedLogInputs& inputs) {

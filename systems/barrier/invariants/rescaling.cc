@@ -115,22 +115,20 @@ class Rescaling final : public Invariant {
 
 }  // namespace
 
-const scenarios::InvariantDescription& rescaling_description() {
-  static const scenarios::InvariantDescription kDescription{
-      .name = "rescaling",
-      .sentence = "Every requested rescale takes place, and an adaptive scheduler uses the available slots.",
-      .checks =
-          "The job must run with the parallelism of each step of `rescale`. With an adaptive scheduler, a running "
-          "job must be stopped to use additional slots within the longest of the cooldown, the scale-up delay and "
-          "the wait "
-          "for a checkpoint, plus 5 s.",
-      .witness = "The step and how far it came, or since when slots were unused.",
-      .causes =
-          "More savepoints fail than the step's `attempts` allow, a bounded input ends first, or the job is not "
-          "running or lacks the slots for the new parallelism.",
-      .needs = kRescalingNeeds,
-      .waivers = {pipeline::waiver(pipeline::WaiverReason::kUnavailable, "unused slots")}};
-  return kDescription;
+scenarios::InvariantDescription rescaling_description() {
+  return {.name = "rescaling",
+          .sentence = "Every requested rescale takes place, and an adaptive scheduler uses the available slots.",
+          .checks =
+              "The job must run with the parallelism of each step of `rescale`. With an adaptive scheduler, a running "
+              "job must be stopped to use additional slots within the longest of the cooldown, the scale-up delay and "
+              "the wait "
+              "for a checkpoint, plus 5 s.",
+          .witness = "The step and how far it came, or since when slots were unused.",
+          .causes =
+              "More savepoints fail than the step's `attempts` allow, a bounded input ends first, or the job is not "
+              "running or lacks the slots for the new parallelism.",
+          .needs = kRescalingNeeds,
+          .waivers = {pipeline::waiver(pipeline::WaiverReason::kUnavailable, "unused slots")}};
 }
 
 NamedInvariant check_rescaling(const PlanHistory* plans) {

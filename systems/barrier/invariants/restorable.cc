@@ -60,24 +60,22 @@ class Restorable final : public Invariant {
 
 }  // namespace
 
-const scenarios::InvariantDescription& restorable_description() {
-  static const scenarios::InvariantDescription kDescription{
-      .name = "restorable",
-      .sentence = "Every retained checkpoint can be restored and leads to correct output.",
-      .checks =
-          "All disks are copied at a moment chosen by the seed. A second simulation restores each retained "
-          "checkpoint from the copy and runs to the end, and its output is checked. Output that newer checkpoints "
-          "had already committed is excluded. This runs for a sample of seeds; `--probe restore` selects every "
-          "run, and `--probe restore=all` every candidate moment.",
-      .witness = "The checkpoint, and why the restored job did not finish or how its output is wrong.",
-      .causes =
-          "A file of a completed checkpoint is deleted or never synced, or some state is written but not restored.",
-      .waivers = {pipeline::waiver(pipeline::WaiverReason::kNoFsync, ""),
-                  pipeline::waiver(pipeline::WaiverReason::kNoConvergenceExpected, ""),
-                  pipeline::waiver(pipeline::WaiverReason::kRetentionIgnoresJob, ""),
-                  pipeline::waiver(pipeline::WaiverReason::kTransactionAborted, ""),
-                  pipeline::waiver(pipeline::WaiverReason::kUserCodeThrows, "")}};
-  return kDescription;
+scenarios::InvariantDescription restorable_description() {
+  return {.name = "restorable",
+          .sentence = "Every retained checkpoint can be restored and leads to correct output.",
+          .checks =
+              "All disks are copied at a moment chosen by the seed. A second simulation restores each retained "
+              "checkpoint from the copy and runs to the end, and its output is checked. Output that newer checkpoints "
+              "had already committed is excluded. This runs for a sample of seeds; `--probe restore` selects every "
+              "run, and `--probe restore=all` every candidate moment.",
+          .witness = "The checkpoint, and why the restored job did not finish or how its output is wrong.",
+          .causes =
+              "A file of a completed checkpoint is deleted or never synced, or some state is written but not restored.",
+          .waivers = {pipeline::waiver(pipeline::WaiverReason::kNoFsync, ""),
+                      pipeline::waiver(pipeline::WaiverReason::kNoConvergenceExpected, ""),
+                      pipeline::waiver(pipeline::WaiverReason::kRetentionIgnoresJob, ""),
+                      pipeline::waiver(pipeline::WaiverReason::kTransactionAborted, ""),
+                      pipeline::waiver(pipeline::WaiverReason::kUserCodeThrows, "")}};
 }
 
 NamedInvariant check_restorable(std::vector<RestoreEvidence> restores, const pipeline::WaiverReasons& of_run) {

@@ -224,8 +224,8 @@ class Retention final : public Invariant {
 
 }  // namespace
 
-const scenarios::InvariantDescription& retention_description() {
-  static const scenarios::InvariantDescription kDescription{
+scenarios::InvariantDescription retention_description() {
+  return {
       .name = "retention",
       .sentence = "Brokers delete no records that are still needed, and enforce the retention limit.",
       .checks =
@@ -239,7 +239,6 @@ const scenarios::InvariantDescription& retention_description() {
       .needs = kRetentionNeeds,
       .waivers = {pipeline::waiver(pipeline::WaiverReason::kUnavailable, "the retention limit"),
                   pipeline::waiver(pipeline::WaiverReason::kRetentionIgnoresJob, "input needed by checkpoints")}};
-  return kDescription;
 }
 
 NamedInvariant check_retention(const Topology& topology, const std::optional<RetentionLimits>& limits,

@@ -211,27 +211,25 @@ class StoredObjects final : public Invariant {
 
 }  // namespace
 
-const scenarios::InvariantDescription& stored_objects_description() {
-  static const scenarios::InvariantDescription kDescription{
-      .name = "stored-objects",
-      .sentence = "The snapshot store keeps the files of retained checkpoints and deletes the rest.",
-      .checks =
-          "A single store must always hold the objects of all retained checkpoints, including those that "
-          "incremental checkpoints share. With several stores, a majority must have a snapshot before its task "
-          "acknowledges it. When the job ends, the store may hold at most three checkpoints more than "
-          "`engine.checkpoint.retained` (a few more on a lossy network).",
-      .witness =
-          "The stored and required object counts, the checkpoint that needs a deleted object, or the snapshot with "
-          "too few copies.",
-      .causes =
-          "A new coordinator does not finish its predecessor's cleanup, or an incremental snapshot builds on a "
-          "subsumed checkpoint.",
-      .needs = kStoredObjectsNeeds,
-      .waivers = {pipeline::waiver(pipeline::WaiverReason::kStoreFault, "early deletion"),
-                  pipeline::waiver(pipeline::WaiverReason::kCoordinatorFailover, "early deletion"),
-                  pipeline::waiver(pipeline::WaiverReason::kUnavailable, "leftover objects"),
-                  pipeline::waiver(pipeline::WaiverReason::kStoreThrottled, "leftover objects")}};
-  return kDescription;
+scenarios::InvariantDescription stored_objects_description() {
+  return {.name = "stored-objects",
+          .sentence = "The snapshot store keeps the files of retained checkpoints and deletes the rest.",
+          .checks =
+              "A single store must always hold the objects of all retained checkpoints, including those that "
+              "incremental checkpoints share. With several stores, a majority must have a snapshot before its task "
+              "acknowledges it. When the job ends, the store may hold at most three checkpoints more than "
+              "`engine.checkpoint.retained` (a few more on a lossy network).",
+          .witness =
+              "The stored and required object counts, the checkpoint that needs a deleted object, or the snapshot with "
+              "too few copies.",
+          .causes =
+              "A new coordinator does not finish its predecessor's cleanup, or an incremental snapshot builds on a "
+              "subsumed checkpoint.",
+          .needs = kStoredObjectsNeeds,
+          .waivers = {pipeline::waiver(pipeline::WaiverReason::kStoreFault, "early deletion"),
+                      pipeline::waiver(pipeline::WaiverReason::kCoordinatorFailover, "early deletion"),
+                      pipeline::waiver(pipeline::WaiverReason::kUnavailable, "leftover objects"),
+                      pipeline::waiver(pipeline::WaiverReason::kStoreThrottled, "leftover objects")}};
 }
 
 NamedInvariant check_stored_objects(const Topology& topology, const StoredObjectsInputs& inputs) {

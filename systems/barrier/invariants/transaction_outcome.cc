@@ -73,19 +73,17 @@ class TransactionOutcome final : public Invariant {
 
 }  // namespace
 
-const scenarios::InvariantDescription& transaction_outcome_description() {
-  static const scenarios::InvariantDescription kDescription{
-      .name = "transaction-outcome",
-      .sentence = "A transaction is committed or aborted, never both.",
-      .checks =
-          "All commits and aborts that brokers report. For replicated partitions, every transaction marker in the "
-          "log must also have been reported.",
-      .witness = "The transaction, its producer and partition, and both outcomes in order.",
-      .causes =
-          "A new producer epoch aborts a committed transaction, a delayed request ends the next transaction, or "
-          "recovery loses a marker.",
-      .waivers = {pipeline::waiver(pipeline::WaiverReason::kLogUnreadable, "transaction markers")}};
-  return kDescription;
+scenarios::InvariantDescription transaction_outcome_description() {
+  return {.name = "transaction-outcome",
+          .sentence = "A transaction is committed or aborted, never both.",
+          .checks =
+              "All commits and aborts that brokers report. For replicated partitions, every transaction marker in the "
+              "log must also have been reported.",
+          .witness = "The transaction, its producer and partition, and both outcomes in order.",
+          .causes =
+              "A new producer epoch aborts a committed transaction, a delayed request ends the next transaction, or "
+              "recovery loses a marker.",
+          .waivers = {pipeline::waiver(pipeline::WaiverReason::kLogUnreadable, "transaction markers")}};
 }
 
 NamedInvariant check_transaction_outcome(std::vector<pipeline::ControlEvidence> controls,

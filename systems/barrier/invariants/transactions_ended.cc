@@ -81,8 +81,8 @@ class TransactionsEnded final : public Invariant {
 
 }  // namespace
 
-const scenarios::InvariantDescription& transactions_ended_description() {
-  static const scenarios::InvariantDescription kDescription{
+scenarios::InvariantDescription transactions_ended_description() {
+  return {
       .name = "transactions-ended",
       .sentence = "No transaction remains open after the job ends.",
       .checks =
@@ -95,7 +95,6 @@ const scenarios::InvariantDescription& transactions_ended_description() {
       .needs = service::kJob,
       .waivers = {pipeline::waiver(pipeline::WaiverReason::kExpiryNotDue, "open transactions"),
                   pipeline::waiver(pipeline::WaiverReason::kLogUnreadable, "")}};
-  return kDescription;
 }
 
 NamedInvariant check_transactions_ended(TransactionsEndedInputs inputs, const pipeline::WaiverReasons& of_run) {

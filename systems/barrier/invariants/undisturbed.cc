@@ -134,30 +134,28 @@ class Undisturbed final : public Invariant {
 
 }  // namespace
 
-const scenarios::InvariantDescription& undisturbed_description() {
-  static const scenarios::InvariantDescription kDescription{
-      .name = "undisturbed",
-      .sentence = "Without a fault, the job does not restart and no checkpoint is aborted.",
-      .checks =
-          "The fault-free run with the same seed must have no job or checkpoint failure. With "
-          "`expect.recovery_time.calm`, the run with faults is also checked: nothing may time out after that much "
-          "healthy time minus the checkpoint timeout, and nothing may fail once a checkpoint has completed after "
-          "the faults.",
-      .witness = "What failed, and when.",
-      .causes =
-          "A timeout is too short for the scenario's load, state or network; a timeout resolves a deadlock; or a "
-          "stale message is accepted.",
-      .needs = kUndisturbedNeeds,
-      .waivers = {pipeline::waiver(pipeline::WaiverReason::kSlowCheckpoints, "fault-free run"),
-                  pipeline::waiver(pipeline::WaiverReason::kSlowChannels, "fault-free run"),
-                  pipeline::waiver(pipeline::WaiverReason::kSlowRetries, "fault-free run"),
-                  pipeline::waiver(pipeline::WaiverReason::kFewRetries, "fault-free run"),
-                  pipeline::waiver(pipeline::WaiverReason::kHeartbeatsLost, "one restart"),
-                  pipeline::waiver(pipeline::WaiverReason::kUserCodeThrows, "restarts by user code"),
-                  pipeline::waiver(pipeline::WaiverReason::kLossyNetwork, "failures after recovery"),
-                  pipeline::waiver(pipeline::WaiverReason::kShortHeartbeatTimeout, "failures after recovery"),
-                  pipeline::waiver(pipeline::WaiverReason::kNoCalmLimit, "run with faults")}};
-  return kDescription;
+scenarios::InvariantDescription undisturbed_description() {
+  return {.name = "undisturbed",
+          .sentence = "Without a fault, the job does not restart and no checkpoint is aborted.",
+          .checks =
+              "The fault-free run with the same seed must have no job or checkpoint failure. With "
+              "`expect.recovery_time.calm`, the run with faults is also checked: nothing may time out after that much "
+              "healthy time minus the checkpoint timeout, and nothing may fail once a checkpoint has completed after "
+              "the faults.",
+          .witness = "What failed, and when.",
+          .causes =
+              "A timeout is too short for the scenario's load, state or network; a timeout resolves a deadlock; or a "
+              "stale message is accepted.",
+          .needs = kUndisturbedNeeds,
+          .waivers = {pipeline::waiver(pipeline::WaiverReason::kSlowCheckpoints, "fault-free run"),
+                      pipeline::waiver(pipeline::WaiverReason::kSlowChannels, "fault-free run"),
+                      pipeline::waiver(pipeline::WaiverReason::kSlowRetries, "fault-free run"),
+                      pipeline::waiver(pipeline::WaiverReason::kFewRetries, "fault-free run"),
+                      pipeline::waiver(pipeline::WaiverReason::kHeartbeatsLost, "one restart"),
+                      pipeline::waiver(pipeline::WaiverReason::kUserCodeThrows, "restarts by user code"),
+                      pipeline::waiver(pipeline::WaiverReason::kLossyNetwork, "failures after recovery"),
+                      pipeline::waiver(pipeline::WaiverReason::kShortHeartbeatTimeout, "failures after recovery"),
+                      pipeline::waiver(pipeline::WaiverReason::kNoCalmLimit, "run with faults")}};
 }
 
 NamedInvariant check_undisturbed(UndisturbedInputs inputs, const pipeline::WaiverReasons& of_run) {

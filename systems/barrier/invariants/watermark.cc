@@ -146,22 +146,20 @@ class Watermark final : public Invariant {
 
 }  // namespace
 
-const scenarios::InvariantDescription& watermark_description() {
-  static const scenarios::InvariantDescription kDescription{
-      .name = "watermark",
-      .sentence = "Within an attempt, a watermark never decreases or passes an on-time record.",
-      .checks =
-          "A task's watermark must not decrease. A source's watermark must not pass an unread record that is "
-          "within `out_of_order`, unless its partition has had no records for `idle_timeout`. Any other task's "
-          "watermark must not pass that of an upstream task. "
-          "`late-verdicts` covers watermarks that overtake records inside a channel.",
-      .witness = "The task, its attempt and watermark, and the earlier watermark, record or upstream task.",
-      .causes =
-          "A partition with unread records is treated as idle, a watermark is restored too far ahead, or the "
-          "minimum over the inputs is wrong.",
-      .waivers = {pipeline::waiver(pipeline::WaiverReason::kLogUnreadable, "source watermarks"),
-                  pipeline::waiver(pipeline::WaiverReason::kIdlePartition, "watermarks behind idle tasks")}};
-  return kDescription;
+scenarios::InvariantDescription watermark_description() {
+  return {.name = "watermark",
+          .sentence = "Within an attempt, a watermark never decreases or passes an on-time record.",
+          .checks =
+              "A task's watermark must not decrease. A source's watermark must not pass an unread record that is "
+              "within `out_of_order`, unless its partition has had no records for `idle_timeout`. Any other task's "
+              "watermark must not pass that of an upstream task. "
+              "`late-verdicts` covers watermarks that overtake records inside a channel.",
+          .witness = "The task, its attempt and watermark, and the earlier watermark, record or upstream task.",
+          .causes =
+              "A partition with unread records is treated as idle, a watermark is restored too far ahead, or the "
+              "minimum over the inputs is wrong.",
+          .waivers = {pipeline::waiver(pipeline::WaiverReason::kLogUnreadable, "source watermarks"),
+                      pipeline::waiver(pipeline::WaiverReason::kIdlePartition, "watermarks behind idle tasks")}};
 }
 
 NamedInvariant check_watermark(const Topology& topology, OnTimeFrom on_time_from,

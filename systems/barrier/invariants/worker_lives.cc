@@ -112,8 +112,8 @@ class WorkerLives final : public Invariant {
 
 }  // namespace
 
-const scenarios::InvariantDescription& worker_lives_description() {
-  static const scenarios::InvariantDescription kDescription{
+scenarios::InvariantDescription worker_lives_description() {
+  return {
       .name = "worker-lives",
       .sentence = "The coordinator uses each worker's latest incarnation and never declares a healthy worker dead.",
       .checks =
@@ -125,7 +125,6 @@ const scenarios::InvariantDescription& worker_lives_description() {
       .needs = kWorkerLivesNeeds,
       .waivers = {pipeline::waiver(pipeline::WaiverReason::kLossyNetwork, "heartbeat timeouts"),
                   pipeline::waiver(pipeline::WaiverReason::kShortHeartbeatTimeout, "heartbeat timeouts")}};
-  return kDescription;
 }
 
 NamedInvariant check_worker_lives(const HeartbeatLimits& heartbeats) {

@@ -77,16 +77,14 @@ class WorkerSlots final : public Invariant {
 
 }  // namespace
 
-const scenarios::InvariantDescription& worker_slots_description() {
-  static const scenarios::InvariantDescription kDescription{
-      .name = "worker-slots",
-      .sentence = "No worker runs more subtasks of an operator chain than it has slots.",
-      .checks =
-          "In each attempt, the subtasks of each operator chain on a worker are compared with the worker's "
-          "registered slots.",
-      .witness = "The attempt, the number of subtasks and the number of slots.",
-      .causes = "The scheduler counts a slot twice, or a worker accepts a deployment meant for another worker."};
-  return kDescription;
+scenarios::InvariantDescription worker_slots_description() {
+  return {.name = "worker-slots",
+          .sentence = "No worker runs more subtasks of an operator chain than it has slots.",
+          .checks =
+              "In each attempt, the subtasks of each operator chain on a worker are compared with the worker's "
+              "registered slots.",
+          .witness = "The attempt, the number of subtasks and the number of slots.",
+          .causes = "The scheduler counts a slot twice, or a worker accepts a deployment meant for another worker."};
 }
 
 NamedInvariant check_worker_slots(const Topology& topology) {

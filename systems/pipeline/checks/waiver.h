@@ -5,6 +5,7 @@
 #include <map>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "faults/finding.h"
@@ -63,9 +64,8 @@ void apply(const scenarios::Waiver& waiver, faults::Finding& finding, uint64_t c
 /// What one invariant could not check in one run.
 class Waivers {
  public:
-  /// `description` must outlive it.
-  Waivers(const scenarios::InvariantDescription& description, WaiverReasons of_run)
-      : description_(description), of_run_(std::move(of_run)) {}
+  Waivers(scenarios::InvariantDescription description, WaiverReasons of_run)
+      : description_(std::move(description)), of_run_(std::move(of_run)) {}
 
   /// Records that `count` cases are not checked, or with 0 that a part of the check is off for the whole run. The
   /// description must list `reason`.
@@ -78,7 +78,7 @@ class Waivers {
   void apply_to(Finding& finding) const;
 
  private:
-  const scenarios::InvariantDescription& description_;
+  scenarios::InvariantDescription description_;
   WaiverReasons of_run_;
   std::map<std::string_view, uint64_t> cases_;  // by reason
 };

@@ -35,7 +35,7 @@ class Violations {
 };
 
 /// Constructs the invariant `Check` from `inputs`, followed by a `Waivers&` if it takes one, and applies the waivers to
-/// its finding. `description` must outlive the result.
+/// its finding.
 template <class Check, class... Inputs>
 NamedInvariant make_invariant(const scenarios::InvariantDescription& description, const WaiverReasons& of_run,
                               Inputs&&... inputs) {

@@ -93,63 +93,57 @@ class GuaranteeKept final : public Invariant {
   Waivers& waivers_;
 };
 
-const scenarios::InvariantDescription& exactly_once_description() {
-  static const scenarios::InvariantDescription kDescription{
-      .name = "exactly-once",
-      .sentence = "Every input record counts exactly once in the committed output.",
-      .checks =
-          "The committed output must equal the result of an independent reference evaluator over the final input "
-          "log. Each result carries the fingerprints of its input records, so a lost record cannot cancel out a "
-          "duplicated one. Where results depend on arrival order or lateness, the reference evaluates the order "
-          "that the run logged.",
-      .witness =
-          "The result and its expected value, with the lost or duplicated input records if they can be identified.",
-      .causes =
-          "A transaction expires before it is committed, a source resumes at the wrong offset, a sink acknowledges "
-          "a checkpoint before its records are durable, or records overtake a barrier.",
-      .waivers = {waiver(WaiverReason::kLogUnreadable, ""), waiver(WaiverReason::kNothingCommitted, ""),
-                  waiver(WaiverReason::kUnfinished, "output after the last commit")}};
-  return kDescription;
+scenarios::InvariantDescription exactly_once_description() {
+  return {.name = "exactly-once",
+          .sentence = "Every input record counts exactly once in the committed output.",
+          .checks =
+              "The committed output must equal the result of an independent reference evaluator over the final input "
+              "log. Each result carries the fingerprints of its input records, so a lost record cannot cancel out a "
+              "duplicated one. Where results depend on arrival order or lateness, the reference evaluates the order "
+              "that the run logged.",
+          .witness =
+              "The result and its expected value, with the lost or duplicated input records if they can be identified.",
+          .causes =
+              "A transaction expires before it is committed, a source resumes at the wrong offset, a sink acknowledges "
+              "a checkpoint before its records are durable, or records overtake a barrier.",
+          .waivers = {waiver(WaiverReason::kLogUnreadable, ""), waiver(WaiverReason::kNothingCommitted, ""),
+                      waiver(WaiverReason::kUnfinished, "output after the last commit")}};
 }
 
-const scenarios::InvariantDescription& upsert_description() {
-  static const scenarios::InvariantDescription kDescription{
-      .name = "upsert",
-      .sentence = "The last result for each key and timestamp counts every input record exactly once.",
-      .checks =
-          "The last committed result for each key and timestamp must equal the reference result. Earlier results "
-          "may differ. With `primary_key: key`, the row of a key that is written last must also be its newest. "
-          "Unrelated results must not share a primary key.",
-      .witness = "The key and timestamp, the last result and the expected one.",
-      .causes =
-          "Input is lost or duplicated, a zombie task rewrites an old result after a newer one, or a replay "
-          "produces different results than the failed attempt had written.",
-      .waivers = {waiver(WaiverReason::kLogUnreadable, ""), waiver(WaiverReason::kNothingCommitted, ""),
-                  waiver(WaiverReason::kUnfinished, "output after the last commit"),
-                  waiver(WaiverReason::kUnorderedKeys, "the final row of each key")}};
-  return kDescription;
+scenarios::InvariantDescription upsert_description() {
+  return {.name = "upsert",
+          .sentence = "The last result for each key and timestamp counts every input record exactly once.",
+          .checks =
+              "The last committed result for each key and timestamp must equal the reference result. Earlier results "
+              "may differ. With `primary_key: key`, the row of a key that is written last must also be its newest. "
+              "Unrelated results must not share a primary key.",
+          .witness = "The key and timestamp, the last result and the expected one.",
+          .causes =
+              "Input is lost or duplicated, a zombie task rewrites an old result after a newer one, or a replay "
+              "produces different results than the failed attempt had written.",
+          .waivers = {waiver(WaiverReason::kLogUnreadable, ""), waiver(WaiverReason::kNothingCommitted, ""),
+                      waiver(WaiverReason::kUnfinished, "output after the last commit"),
+                      waiver(WaiverReason::kUnorderedKeys, "the final row of each key")}};
 }
 
-const scenarios::InvariantDescription& at_least_once_description() {
-  static const scenarios::InvariantDescription kDescription{
-      .name = "at-least-once",
-      .sentence = "No input record is missing from the committed output.",
-      .checks =
-          "The fingerprint of every input record in the reference output must appear in the committed output. "
-          "Duplicates are allowed, and counted. In a job that claims this guarantee, a row that no attempt can "
-          "have produced is a violation.",
-      .witness = "The result, with the missing input records if they can be identified.",
-      .causes =
-          "Records are acknowledged before they are durable, a failed commit is not retried, or a checkpointed "
-          "offset is ahead of the processed input.",
-      .waivers = {waiver(WaiverReason::kLogUnreadable, ""), waiver(WaiverReason::kNothingCommitted, ""),
-                  waiver(WaiverReason::kUnfinished, "output after the last commit"),
-                  waiver(WaiverReason::kAmbiguousResults, "some results")}};
-  return kDescription;
+scenarios::InvariantDescription at_least_once_description() {
+  return {.name = "at-least-once",
+          .sentence = "No input record is missing from the committed output.",
+          .checks =
+              "The fingerprint of every input record in the reference output must appear in the committed output. "
+              "Duplicates are allowed, and counted. In a job that claims this guarantee, a row that no attempt can "
+              "have produced is a violation.",
+          .witness = "The result, with the missing input records if they can be identified.",
+          .causes =
+              "Records are acknowledged before they are durable, a failed commit is not retried, or a checkpointed "
+              "offset is ahead of the processed input.",
+          .waivers = {waiver(WaiverReason::kLogUnreadable, ""), waiver(WaiverReason::kNothingCommitted, ""),
+                      waiver(WaiverReason::kUnfinished, "output after the last commit"),
+                      waiver(WaiverReason::kAmbiguousResults, "some results")}};
 }
 
-const scenarios::InvariantDescription& at_most_once_description() {
-  static const scenarios::InvariantDescription kDescription{
+scenarios::InvariantDescription at_most_once_description() {
+  return {
       .name = "at-most-once",
       .sentence = "No input record counts twice in the committed output.",
       .checks =
@@ -159,12 +153,11 @@ const scenarios::InvariantDescription& at_most_once_description() {
       .waivers = {waiver(WaiverReason::kLogUnreadable, ""), waiver(WaiverReason::kNothingCommitted, ""),
                   waiver(WaiverReason::kUnfinished, "output after the last commit"),
                   waiver(WaiverReason::kAmbiguousResults, "some results")}};
-  return kDescription;
 }
 
 }  // namespace
 
-const scenarios::InvariantDescription& guarantee_description(oracle::Guarantee guarantee) {
+scenarios::InvariantDescription guarantee_description(oracle::Guarantee guarantee) {
   switch (guarantee) {
     case oracle::Guarantee::kUpsert:
       return upsert_description();

@@ -103,19 +103,17 @@ class Ingest final : public Invariant {
 
 }  // namespace
 
-const scenarios::InvariantDescription& ingest_description() {
-  static const scenarios::InvariantDescription kDescription{
-      .name = "ingest",
-      .sentence = "Every acknowledged record is in the input log exactly once and in order.",
-      .checks =
-          "Each source partition is compared with the records that its producer sent. All acknowledged records "
-          "must be present, unaltered and in order, with no duplicates and no other records.",
-      .witness = "The partition and the records that are missing, duplicated, reordered or altered.",
-      .causes =
-          "An unclean leader election truncates the log, a broker acknowledges a batch before it is durable, or a "
-          "restarted broker forgets producer sequence numbers.",
-      .waivers = {waiver(WaiverReason::kLogUnreadable, "unread partitions")}};
-  return kDescription;
+scenarios::InvariantDescription ingest_description() {
+  return {.name = "ingest",
+          .sentence = "Every acknowledged record is in the input log exactly once and in order.",
+          .checks =
+              "Each source partition is compared with the records that its producer sent. All acknowledged records "
+              "must be present, unaltered and in order, with no duplicates and no other records.",
+          .witness = "The partition and the records that are missing, duplicated, reordered or altered.",
+          .causes =
+              "An unclean leader election truncates the log, a broker acknowledges a batch before it is durable, or a "
+              "restarted broker forgets producer sequence numbers.",
+          .waivers = {waiver(WaiverReason::kLogUnreadable, "unread partitions")}};
 }
 
 NamedInvariant check_ingest(std::vector<IngestEvidence> partitions, const WaiverReasons& of_run) {

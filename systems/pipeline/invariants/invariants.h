@@ -29,13 +29,13 @@ NamedInvariant check_late_verdicts(std::vector<LateEvidence> late, RecordNames n
 NamedInvariant check_output_gap(ConsumerEvidence consumer);
 NamedInvariant check_latency(ConsumerEvidence consumer);
 
-const scenarios::InvariantDescription& guarantee_description(oracle::Guarantee guarantee);
-const scenarios::InvariantDescription& key_order_description();
-const scenarios::InvariantDescription& output_size_description();
-const scenarios::InvariantDescription& ingest_description();
-const scenarios::InvariantDescription& stable_output_description();
-const scenarios::InvariantDescription& late_verdicts_description();
-const scenarios::InvariantDescription& output_gap_description();
-const scenarios::InvariantDescription& latency_description();
+scenarios::InvariantDescription guarantee_description(oracle::Guarantee guarantee);
+scenarios::InvariantDescription key_order_description();
+scenarios::InvariantDescription output_size_description();
+scenarios::InvariantDescription ingest_description();
+scenarios::InvariantDescription stable_output_description();
+scenarios::InvariantDescription late_verdicts_description();
+scenarios::InvariantDescription output_gap_description();
+scenarios::InvariantDescription latency_description();
 
 }  // namespace wavetank::pipeline

@@ -100,20 +100,18 @@ class KeyOrderKept final : public Invariant {
 
 }  // namespace
 
-const scenarios::InvariantDescription& key_order_description() {
-  static const scenarios::InvariantDescription kDescription{
-      .name = "key-order",
-      .sentence = "Results for one key keep the order of their input records or windows.",
-      .checks =
-          "Within an output partition, results for one key must follow the input order if the job has only forward "
-          "and hash edges. After a window operator, earlier windows must come first.",
-      .witness = "Two results that are in the wrong order.",
-      .causes =
-          "A retried batch lands behind later batches, a channel delivers frames out of order, or two tasks own "
-          "one key.",
-      .waivers = {waiver(WaiverReason::kLogUnreadable, ""), waiver(WaiverReason::kNothingCommitted, ""),
-                  waiver(WaiverReason::kUnfinished, "output after the last commit")}};
-  return kDescription;
+scenarios::InvariantDescription key_order_description() {
+  return {.name = "key-order",
+          .sentence = "Results for one key keep the order of their input records or windows.",
+          .checks =
+              "Within an output partition, results for one key must follow the input order if the job has only forward "
+              "and hash edges. After a window operator, earlier windows must come first.",
+          .witness = "Two results that are in the wrong order.",
+          .causes =
+              "A retried batch lands behind later batches, a channel delivers frames out of order, or two tasks own "
+              "one key.",
+          .waivers = {waiver(WaiverReason::kLogUnreadable, ""), waiver(WaiverReason::kNothingCommitted, ""),
+                      waiver(WaiverReason::kUnfinished, "output after the last commit")}};
 }
 
 NamedInvariant check_key_order(const oracle::OutputEvidence& output, const WaiverReasons& of_run) {

@@ -62,8 +62,8 @@ class LateVerdicts final : public Invariant {
 
 }  // namespace
 
-const scenarios::InvariantDescription& late_verdicts_description() {
-  static const scenarios::InvariantDescription kDescription{
+scenarios::InvariantDescription late_verdicts_description() {
+  return {
       .name = "late-verdicts",
       .sentence = "No record that arrived on time is treated as late.",
       .checks =
@@ -75,7 +75,6 @@ const scenarios::InvariantDescription& late_verdicts_description() {
       .causes =
           "A watermark ignores a lagging partition, is restored too far ahead, or overtakes records in a channel.",
       .waivers = {waiver(WaiverReason::kLogUnreadable, ""), waiver(WaiverReason::kIdlePartition, "some late records")}};
-  return kDescription;
 }
 
 NamedInvariant check_late_verdicts(std::vector<LateEvidence> late, RecordNames name_record,

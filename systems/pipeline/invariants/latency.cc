@@ -56,20 +56,18 @@ class LatencyLimit final : public Invariant {
 
 }  // namespace
 
-const scenarios::InvariantDescription& latency_description() {
-  static const scenarios::InvariantDescription kDescription{
-      .name = "latency",
-      .sentence = "End-to-end latency stays within the limits.",
-      .checks =
-          "The median, 99th percentile and maximum of each run against `expect.latency`. Latency runs from a "
-          "record's arrival, or from the end of a window, until the result is committed and readable. A result "
-          "that is never committed, or only because the input ends, exceeds every limit. The check is present "
-          "only if a limit is set.",
-      .witness = "Names the latency of the slowest result and what it was waiting for.",
-      .causes =
-          "A long checkpoint interval or `out_of_order`, an idle partition that holds back the watermark, "
-          "checkpoints that do not complete, restarts, or a backlog."};
-  return kDescription;
+scenarios::InvariantDescription latency_description() {
+  return {.name = "latency",
+          .sentence = "End-to-end latency stays within the limits.",
+          .checks =
+              "The median, 99th percentile and maximum of each run against `expect.latency`. Latency runs from a "
+              "record's arrival, or from the end of a window, until the result is committed and readable. A result "
+              "that is never committed, or only because the input ends, exceeds every limit. The check is present "
+              "only if a limit is set.",
+          .witness = "Names the latency of the slowest result and what it was waiting for.",
+          .causes =
+              "A long checkpoint interval or `out_of_order`, an idle partition that holds back the watermark, "
+              "checkpoints that do not complete, restarts, or a backlog."};
 }
 
 NamedInvariant check_latency(ConsumerEvidence consumer) {

@@ -36,19 +36,17 @@ class OutputGapLimit final : public Invariant {
 
 }  // namespace
 
-const scenarios::InvariantDescription& output_gap_description() {
-  static const scenarios::InvariantDescription kDescription{
-      .name = "output-gap",
-      .sentence = "No sink goes longer than the limit without committing a new result.",
-      .checks =
-          "The longest time between two commits of new results, for each sink, against `expect.output_gap`. The "
-          "first gap starts when the first result is due. A gap that never ends, or ends only because the input "
-          "ends, meets no limit. The check is present only if the limit is set.",
-      .witness = "Names the sink, the start and length of the gap, and what the results were waiting for.",
-      .causes =
-          "An idle partition that holds back the watermark, checkpoints that do not complete, a job that is not "
-          "running, or a checkpoint interval or window that is longer than the limit."};
-  return kDescription;
+scenarios::InvariantDescription output_gap_description() {
+  return {.name = "output-gap",
+          .sentence = "No sink goes longer than the limit without committing a new result.",
+          .checks =
+              "The longest time between two commits of new results, for each sink, against `expect.output_gap`. The "
+              "first gap starts when the first result is due. A gap that never ends, or ends only because the input "
+              "ends, meets no limit. The check is present only if the limit is set.",
+          .witness = "Names the sink, the start and length of the gap, and what the results were waiting for.",
+          .causes =
+              "An idle partition that holds back the watermark, checkpoints that do not complete, a job that is not "
+              "running, or a checkpoint interval or window that is longer than the limit."};
 }
 
 NamedInvariant check_output_gap(ConsumerEvidence consumer) {

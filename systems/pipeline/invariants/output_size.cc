@@ -41,21 +41,19 @@ class OutputSize final : public Invariant {
 
 }  // namespace
 
-const scenarios::InvariantDescription& output_size_description() {
-  static const scenarios::InvariantDescription kDescription{
-      .name = "output-size",
-      .sentence = "The output contains the expected number of results, late records and dead letters.",
-      .checks =
-          "After the job finishes, the committed records are counted and compared with `expect.results`, "
-          "`expect.late`, `expect.dead_letters` and `expect.sinks`. The check runs only if one of these is set. "
-          "The results of an upsert sink are the rows of its table.",
-      .witness = "The sink, its record count and the expected count.",
-      .causes =
-          "A filter or window size is wrong, `out_of_order` is too short for the input, or records were lost or "
-          "duplicated.",
-      .waivers = {waiver(WaiverReason::kLogUnreadable, ""), waiver(WaiverReason::kNothingCommitted, ""),
-                  waiver(WaiverReason::kUnfinished, "")}};
-  return kDescription;
+scenarios::InvariantDescription output_size_description() {
+  return {.name = "output-size",
+          .sentence = "The output contains the expected number of results, late records and dead letters.",
+          .checks =
+              "After the job finishes, the committed records are counted and compared with `expect.results`, "
+              "`expect.late`, `expect.dead_letters` and `expect.sinks`. The check runs only if one of these is set. "
+              "The results of an upsert sink are the rows of its table.",
+          .witness = "The sink, its record count and the expected count.",
+          .causes =
+              "A filter or window size is wrong, `out_of_order` is too short for the input, or records were lost or "
+              "duplicated.",
+          .waivers = {waiver(WaiverReason::kLogUnreadable, ""), waiver(WaiverReason::kNothingCommitted, ""),
+                      waiver(WaiverReason::kUnfinished, "")}};
 }
 
 NamedInvariant check_output_size(std::vector<SizeEvidence> sizes, const WaiverReasons& of_run) {

@@ -50,19 +50,17 @@ class StableOutput final : public Invariant {
 
 }  // namespace
 
-const scenarios::InvariantDescription& stable_output_description() {
-  static const scenarios::InvariantDescription kDescription{
-      .name = "stable-output",
-      .sentence = "Committed output never changes after a consumer has read it.",
-      .checks =
-          "One read-committed consumer follows the output during the run, and another reads all of it at the end. "
-          "Both must see the same records in the same order.",
-      .witness = "The output partition, the first record that differs, and its replacement.",
-      .causes =
-          "A consumer sees an open transaction that is later aborted, or a broker loses committed records in a "
-          "power failure.",
-      .waivers = {waiver(WaiverReason::kLogUnreadable, "")}};
-  return kDescription;
+scenarios::InvariantDescription stable_output_description() {
+  return {.name = "stable-output",
+          .sentence = "Committed output never changes after a consumer has read it.",
+          .checks =
+              "One read-committed consumer follows the output during the run, and another reads all of it at the end. "
+              "Both must see the same records in the same order.",
+          .witness = "The output partition, the first record that differs, and its replacement.",
+          .causes =
+              "A consumer sees an open transaction that is later aborted, or a broker loses committed records in a "
+              "power failure.",
+          .waivers = {waiver(WaiverReason::kLogUnreadable, "")}};
 }
 
 NamedInvariant check_stable_output(std::vector<ReadingEvidence> readings, const WaiverReasons& of_run) {

@@ -142,7 +142,7 @@ Finding PipelineRun::judge_guarantee() const {
 std::vector<NamedInvariant> PipelineRun::invariants() {
   const ReadBack& run = *read_back_;
   const ExpectedOutput& expect = expected_output(*deployment().scenario);
-  const scenarios::InvariantDescription& promise = guarantee_description(judged_guarantee(*deployment().scenario));
+  const scenarios::InvariantDescription promise = guarantee_description(judged_guarantee(*deployment().scenario));
 
   std::vector<NamedInvariant> all;
   all.push_back(check_ingest(gather_ingest(deployment()), run.waivers));
