@@ -1,16 +1,17 @@
 // Deploying the roles, and judging a run.
-#include "systems/active_replicas/instance.h"
 
 #include <algorithm>
 #include <map>
 
 #include "engine/active_replicas/arrival_merger.h"
+#include "engine/active_replicas/config.h"
 #include "engine/active_replicas/events.h"
 #include "engine/active_replicas/roles.h"
 #include "engine/checksums.h"
 #include "scenarios/run/spontaneous_failures.h"
 #include "systems/active_replicas/invariants.h"
 #include "systems/active_replicas/job_tracker.h"
+#include "systems/active_replicas/kind.h"
 #include "systems/pipeline/checks/gathering.h"
 #include "systems/pipeline/checks/unread_input.h"
 #include "systems/pipeline/invariants/invariants.h"

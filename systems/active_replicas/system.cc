@@ -3,14 +3,13 @@
 
 #include <algorithm>
 
+#include "engine/active_replicas/config.h"
 #include "engine/active_replicas/events.h"
 #include "engine/operators/log_sink.h"
 #include "engine/operators/log_source.h"
 #include "scenarios/run/spontaneous_failures.h"
-#include "systems/active_replicas/instance.h"
 #include "systems/active_replicas/invariants.h"
 #include "systems/active_replicas/kind.h"
-#include "systems/active_replicas/traits.h"
 #include "systems/kafka/replication/caveats.h"
 #include "systems/pipeline/invariants/invariants.h"
 #include "systems/pipeline/stream_system.h"

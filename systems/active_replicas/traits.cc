@@ -1,6 +1,8 @@
 // The traits of active replicas.
-#include "systems/active_replicas/traits.h"
 
+#include "systems/traits.h"
+
+#include "systems/active_replicas/kind.h"
 #include "systems/advice/stream_remedies.h"
 
 namespace wavetank::active_replicas {

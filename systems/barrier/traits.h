@@ -8,8 +8,6 @@
 namespace wavetank::barrier {
 
 const systems::Traits& system_traits();
-const systems::SettingEffects& setting_effects();
-keys::KeyTable real_key_table();
 void add_remedies(systems::RemedyList& remedies);
 
 /// Whether the restarts of `episode` failed because Flink deploys to a lost worker until its heartbeats fail.

@@ -1,5 +1,4 @@
 // Booting the nodes, deciding when the queue is drained, and reporting.
-#include "systems/celery/instance.h"
 
 #include <fmt/format.h>
 
@@ -9,11 +8,13 @@
 #include <set>
 #include <utility>
 
+#include "engine/celery/config.h"
 #include "engine/celery/protocol.h"
 #include "scenarios/run/named_invariants.h"
 #include "scenarios/run/spontaneous_failures.h"
 #include "systems/celery/differences.h"
 #include "systems/celery/sockets.h"
+#include "systems/celery/system.h"
 #include "systems/celery/task_times.h"
 #include "systems/celery/verdict.h"
 

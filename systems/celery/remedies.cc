@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "systems/advice/remedy_list.h"
-#include "systems/celery/traits.h"
+#include "systems/celery/system.h"
 
 namespace wavetank::celery {
 namespace {

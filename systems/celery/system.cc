@@ -5,13 +5,12 @@
 
 #include <algorithm>
 
+#include "engine/celery/config.h"
 #include "engine/celery/events.h"
 #include "scenarios/run/spontaneous_failures.h"
 #include "scenarios/text/protocol_model_effects.h"
 #include "systems/celery/differences.h"
-#include "systems/celery/instance.h"
 #include "systems/celery/options.h"
-#include "systems/celery/traits.h"
 #include "wavetank/rare_state.h"
 
 namespace wavetank::celery {

@@ -1,10 +1,23 @@
 // `system: celery`: Celery workers on RabbitMQ, Redis or SQS.
 #pragma once
 
+#include <memory>
+
+#include "systems/traits.h"
 #include "wavetank/system.h"
 
 namespace wavetank::celery {
 
+struct Config;
+
 SystemKind celery_kind();
+const systems::Traits& system_traits();
+void add_remedies(systems::RemedyList& remedies);
+
+/// The invariants of every run.
+const std::vector<InvariantName>& invariant_names();
+
+/// `config` and `run` outlive the instance.
+std::unique_ptr<Instance> make_instance(const Config& config, Run& run);
 
 }  // namespace wavetank::celery

@@ -18,7 +18,6 @@
 #include "systems/kafka/replication/caveats.h"
 #include "systems/kafka_consumer/caveats.h"
 #include "systems/kafka_consumer/ownership.h"
-#include "systems/kafka_consumer/traits.h"
 #include "systems/pipeline/scale/job_shape.h"
 #include "systems/pipeline/scale/scale.h"
 #include "systems/pipeline/stream_system.h"

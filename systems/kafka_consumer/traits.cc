@@ -1,7 +1,11 @@
 // The traits and the remedies of a plain Kafka consumer.
-#include "systems/kafka_consumer/traits.h"
 
+#include "systems/traits.h"
+
+#include "systems/advice/setting_effects.h"
 #include "systems/advice/stream_remedies.h"
+#include "systems/kafka_consumer/system.h"
+#include "systems/keys/rows.h"
 
 namespace wavetank::kafka_consumer {
 namespace {
@@ -41,13 +45,83 @@ void add_remedies(systems::RemedyList& remedies) {
     remedies.attribute_to_timer(systems::Phase::kReplay, "consumer.auto_commit_interval", "twice as many commits");
 }
 
+/// The settings of Kafka's consumer and the scenario keys that stand for them. A key that another one depends on comes
+/// first.
+keys::Rows own_keys() {
+  using enum keys::Form;
+  using keys::kAcks;
+  using keys::kOffsetReset;
+  using keys::only_with;
+  using keys::set_as;
+  constexpr std::string_view kClassic = "consumer.group_protocol=classic";
+  constexpr std::string_view kNewProtocol = "consumer.group_protocol=consumer";
+  return {
+      {"consumer.commit", "enable.auto.commit", kWord,
+       "true=auto false=after_processing false<before_processing false<transaction"},
+      only_with("consumer.commit=auto", {"consumer.auto_commit_interval", "auto.commit.interval.ms", kMillis}),
+      only_with("consumer.client=librdkafka", {"consumer.auto_offset_store", "enable.auto.offset.store", kBoolean}),
+      {"consumer.isolation_level", "isolation.level", kWord,
+       "read_committed=read_committed read_uncommitted=read_uncommitted"},
+      {"consumer.group_protocol", "group.protocol", kWord, "classic=classic consumer=consumer"},
+      only_with(kClassic, {"consumer.partition_assignment_strategy", "partition.assignment.strategy", kWord,
+                           "org.apache.kafka.clients.consumer.RangeAssignor=range "
+                           "org.apache.kafka.clients.consumer.RoundRobinAssignor=round_robin "
+                           "org.apache.kafka.clients.consumer.CooperativeStickyAssignor=cooperative_sticky "
+                           "org.apache.kafka.clients.consumer.StickyAssignor> range>range roundrobin>round_robin "
+                           "cooperative-sticky>cooperative_sticky"}),
+      {"consumer.static_membership", "group.instance.id", kName},
+      only_with(kClassic, {"consumer.session_timeout", "session.timeout.ms", kMillis}),
+      only_with(kClassic, {"consumer.heartbeat_interval", "heartbeat.interval.ms", kMillis, "0> <0s"}),
+      set_as("# Brokers: group.consumer.session.timeout.ms={}",
+             only_with(kNewProtocol, {"consumer.session_timeout", "group.consumer.session.timeout.ms", kMillis})),
+      set_as("# Brokers: group.consumer.heartbeat.interval.ms={}",
+             only_with(kNewProtocol,
+                       {"consumer.heartbeat_interval", "group.consumer.heartbeat.interval.ms", kMillis, "0> <0s"})),
+      {"consumer.max_poll_interval", "max.poll.interval.ms", kMillis},
+      {"consumer.max_poll_records", "max.poll.records", kCount},
+      {"consumer.concurrency", "spring.kafka.listener.concurrency", kCount},
+      {"consumer.idempotence", "enable.idempotence", kBoolean},
+      {"consumer.linger", "linger.ms", kMillis},
+      only_with("consumer.commit=transaction", {"consumer.transaction_timeout", "transaction.timeout.ms", kMillis}),
+      {"job.sources.*.offset_reset", "auto.offset.reset", kWord, kOffsetReset},
+      {"kafka.acks", "acks", kWord, kAcks},
+      {"kafka.delivery_timeout", "delivery.timeout.ms", kMillis},
+  };
+}
+
+/// Which failures depend on which setting of Kafka's consumer.
+const systems::SettingEffects& setting_effects() {
+  using enum systems::AppliedSettings::Nature;
+  static constexpr systems::AppliedSettings kApplied[] = {
+      {"consumer.commit", "crash", kGuarantee, "before_processing auto,after_processing transaction"},
+      {"consumer.idempotence consumer.await_sends", "crash", kGuarantee, "false true"},
+      {"consumer.auto_offset_store", "crash", kGuarantee, "true false"},
+      {"consumer.isolation_level", "crash", kGuarantee, "read_uncommitted read_committed"},
+      {"job.sources.*.offset_reset", "crash", kGuarantee, "latest,auto earliest,none"},
+      {"consumer.session_timeout", "crash freeze"},
+      {"consumer.transaction_timeout", "silent-machine freeze", kPenalty},
+      {"consumer.max_poll_interval", "crash freeze", kLimit},
+      {"consumer.static_membership consumer.group_protocol consumer.partition_assignment_strategy "
+       "consumer.heartbeat_interval consumer.commit_on_revoke",
+       "deploy crash"},
+      {"consumer.linger", "crash", kPenalty},
+      {"consumer.*", "crash"},
+  };
+  static constexpr systems::SettingEffects kEffects{.applied = kApplied,
+                                                    .uses_kafka_clients = true,
+                                                    .transactions_key = "consumer.commit",
+                                                    .transactions_value = "transaction"};
+  return kEffects;
+}
+
 }  // namespace
 
 const systems::Traits& system_traits() {
   static const systems::Traits kTraits{
       .model = {.title = "Kafka's consumer",
                 .deciding_keys = {{"consumer.session_timeout"}, {"consumer.max_poll_interval"}}},
-      .real_keys = real_key_table(),
+      .real_keys = {"kafka-consumer", "Kafka's consumer", "{}={}",
+                    keys::joined({own_keys(), keys::kafka_client_keys(), keys::pod_keys()})},
       .setting_effects = &setting_effects(),
       .fidelity = {{.model = "kafka-consumer",
                     .version = "confluent-kafka 2.16.2 and the Java client on Kafka 4.0.2",

@@ -15,7 +15,6 @@
 #include "systems/kafka_streams/caveats.h"
 #include "systems/kafka_streams/invariants.h"
 #include "systems/kafka_streams/scale.h"
-#include "systems/kafka_streams/traits.h"
 #include "systems/pipeline/caveats.h"
 #include "systems/pipeline/stream_system.h"
 #include "systems/pipeline/tunable.h"

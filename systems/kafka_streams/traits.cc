@@ -1,8 +1,12 @@
 // The traits of Kafka Streams.
-#include "systems/kafka_streams/traits.h"
 
+#include "systems/traits.h"
+
+#include "systems/advice/setting_effects.h"
 #include "systems/advice/settings.h"
 #include "systems/kafka_streams/remedies.h"
+#include "systems/kafka_streams/system.h"
+#include "systems/keys/rows.h"
 #include "systems/pipeline/guarantee.h"
 
 namespace wavetank::kafka_streams {
@@ -51,6 +55,64 @@ systems::ComparedSettings compared_settings(const scenarios::Scenario& scenario,
   return settings;
 }
 
+/// The settings of Kafka Streams and the scenario keys that stand for them. A key that another one depends on comes
+/// first.
+keys::Rows own_keys() {
+  using enum keys::Form;
+  using keys::kAcks;
+  using keys::kOffsetReset;
+  using keys::only_with;
+  return {
+      {"streams.processing_guarantee", "processing.guarantee", kWord,
+       "at_least_once=at_least_once exactly_once_v2=exactly_once_v2 exactly_once_beta>exactly_once_v2 "
+       "exactly_once>exactly_once_v2"},
+      {"streams.commit_interval", "commit.interval.ms", kMillis, "0>1ms <0s"},
+      {"streams.threads", "num.stream.threads", kCount},
+      {"streams.standbys", "num.standby.replicas", kCount},
+      {"streams.session_timeout", "consumer.session.timeout.ms", kMillis},
+      {"streams.heartbeat_interval", "consumer.heartbeat.interval.ms", kMillis},
+      {"streams.max_poll_interval", "consumer.max.poll.interval.ms", kMillis},
+      {"streams.max_poll_records", "consumer.max.poll.records", kCount},
+      {"streams.static_membership", "consumer.group.instance.id", kName},
+      {"streams.leave_on_close", "consumer.internal.leave.group.on.close", kBoolean},
+      only_with("streams.processing_guarantee=exactly_once_v2",
+                {"streams.transaction_timeout", "producer.transaction.timeout.ms", kMillis}),
+      {"streams.linger", "producer.linger.ms", kMillis},
+      {"streams.task_timeout", "task.timeout.ms", kMillis},
+      {"streams.cache_size", "statestore.cache.max.bytes", kBytes, "", "cache.max.bytes.buffering", "3.4"},
+      {"streams.cache", "statestore.cache.max.bytes", kWord, "0=false"},
+      {"streams.acceptable_recovery_lag", "acceptable.recovery.lag", kCount},
+      {"streams.max_warmups", "max.warmup.replicas", kCount},
+      {"streams.probing_interval", "probing.rebalance.interval.ms", kMillis},
+      {"job.sources.*.offset_reset", "consumer.auto.offset.reset", kWord, kOffsetReset},
+      {"kafka.acks", "producer.acks", kWord, kAcks},
+      {"kafka.delivery_timeout", "producer.delivery.timeout.ms", kMillis},
+  };
+}
+
+/// Which failures depend on which setting of Kafka Streams.
+const systems::SettingEffects& setting_effects() {
+  using enum systems::AppliedSettings::Nature;
+  static constexpr systems::AppliedSettings kApplied[] = {
+      {"streams.processing_guarantee", "crash", kGuarantee, "at_least_once exactly_once_v2"},
+      {"streams.session_timeout", "crash freeze"},
+      {"streams.transaction_timeout", "silent-machine freeze", kPenalty},
+      {"streams.max_poll_interval", "crash freeze", kLimit},
+      {"streams.task_timeout", "silent-broker", kLimit},
+      {"streams.static_membership streams.leave_on_close", "deploy crash"},
+      {"streams.standbys streams.acceptable_recovery_lag streams.max_warmups", "spot-reclaim deploy"},
+      {"streams.probing_interval", "spot-reclaim", kPenalty},
+      {"faults.*.rolling_deploy.disk", "", kLimit, "keep"},
+      {"streams.linger", "crash", kPenalty},
+      {"streams.*", "crash"},
+  };
+  static constexpr systems::SettingEffects kEffects{.applied = kApplied,
+                                                    .uses_kafka_clients = true,
+                                                    .transactions_key = "streams.processing_guarantee",
+                                                    .transactions_value = "exactly_once_v2"};
+  return kEffects;
+}
+
 }  // namespace
 
 const systems::Traits& system_traits() {
@@ -61,7 +123,8 @@ const systems::Traits& system_traits() {
                                   {"streams.standbys"},
                                   {"streams.startup.process", "a real process takes longer"}}},
       .refine_model = refine_model,
-      .real_keys = real_key_table(),
+      .real_keys = {"kafka-streams", "Kafka Streams", "{}={}",
+                    keys::joined({own_keys(), keys::kafka_client_keys(), keys::pod_keys()})},
       .setting_effects = &setting_effects(),
       .fidelity = {{.model = "kafka-streams",
                     .version = "Kafka Streams 4.0.2",

@@ -1,5 +1,4 @@
 // Deployment, milestones, stages and report details of a Pulsar run.
-#include "systems/pulsar/instance.h"
 
 #include <algorithm>
 #include <set>
@@ -13,6 +12,8 @@
 #include "scenarios/run/spontaneous_failures.h"
 #include "systems/pulsar/differences.h"
 #include "systems/pulsar/invariants.h"
+#include "systems/pulsar/settings.h"
+#include "systems/pulsar/system.h"
 
 namespace wavetank::pulsar {
 namespace {

@@ -5,9 +5,8 @@
 #include "scenarios/run/spontaneous_failures.h"
 #include "scenarios/text/protocol_model_effects.h"
 #include "systems/pulsar/differences.h"
-#include "systems/pulsar/instance.h"
 #include "systems/pulsar/invariants.h"
-#include "systems/pulsar/traits.h"
+#include "systems/pulsar/settings.h"
 #include "wavetank/rare_state.h"
 
 namespace wavetank::pulsar {

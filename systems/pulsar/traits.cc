@@ -1,5 +1,8 @@
 // The traits of Pulsar.
-#include "systems/pulsar/traits.h"
+#include "systems/traits.h"
+
+#include "systems/advice/setting_effects.h"
+#include "systems/pulsar/system.h"
 
 namespace wavetank::pulsar {
 namespace {
@@ -22,6 +25,18 @@ constexpr systems::SettingRow kSearchedSettings[] = {
     {"zookeeper.tick_time", "500ms|1s", 70},
     {"zookeeper.snap_count", "10|100", 40},
 };
+
+/// Which failures depend on which setting of Pulsar.
+const systems::SettingEffects& setting_effects() {
+  using enum systems::AppliedSettings::Nature;
+  static constexpr systems::AppliedSettings kApplied[] = {
+      {"pulsar.journal_sync pulsar.deduplication pulsar.auto_recovery", "crash", kGuarantee, "false true"},
+      {"pulsar.write_quorum pulsar.ack_quorum", "crash", kGuarantee},
+      {"pulsar.* client.* zookeeper.* cluster.*.count", "crash silent-machine"},
+  };
+  static constexpr systems::SettingEffects kEffects{.applied = kApplied};
+  return kEffects;
+}
 
 }  // namespace
 

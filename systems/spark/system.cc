@@ -21,7 +21,6 @@
 #include "systems/spark/caveats.h"
 #include "systems/spark/invariants.h"
 #include "systems/spark/scale.h"
-#include "systems/spark/traits.h"
 #include "wavetank/rare_state.h"
 
 namespace wavetank::spark {

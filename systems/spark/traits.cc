@@ -1,7 +1,11 @@
 // The traits and the remedies of Spark.
-#include "systems/spark/traits.h"
 
+#include "systems/traits.h"
+
+#include "systems/advice/setting_effects.h"
 #include "systems/advice/stream_remedies.h"
+#include "systems/keys/rows.h"
+#include "systems/spark/system.h"
 
 namespace wavetank::spark {
 namespace {
@@ -50,6 +54,78 @@ void add_remedies(systems::RemedyList& remedies) {
     remedies.attribute_to_timer(phase, "spark.trigger", "twice as many batches and state files");
 }
 
+/// The settings of Spark and the scenario keys that stand for them. A key that another one depends on comes first.
+keys::Rows own_keys() {
+  using enum keys::Form;
+  using keys::by_default;
+  using keys::only_with;
+  using keys::set_as;
+  return {
+      set_as("writeStream.trigger(processingTime=\"{} milliseconds\")", {"spark.trigger", "processingTime", kMillis}),
+      set_as("readStream.option(\"maxOffsetsPerTrigger\", {})",
+             {"spark.max_offsets_per_trigger", "maxOffsetsPerTrigger", kCount, "0> <0"}),
+      set_as("readStream.option(\"failOnDataLoss\", \"{}\")", {"spark.fail_on_data_loss", "failOnDataLoss", kBoolean}),
+      {"spark.polling_delay", "spark.sql.streaming.pollingDelay", kTime},
+      {"spark.no_data_batches", "spark.sql.streaming.noDataMicroBatches.enabled", kBoolean},
+      {"spark.min_batches_to_retain", "spark.sql.streaming.minBatchesToRetain", kCount},
+      {"spark.task_max_failures", "spark.task.maxFailures", kCount},
+      {"spark.stage_max_attempts", "spark.stage.maxConsecutiveAttempts", kCount},
+      {"spark.locality_wait", "spark.locality.wait", kTime},
+      {"spark.heartbeat_interval", "spark.executor.heartbeatInterval", kTime},
+      {"spark.network_timeout", "spark.network.timeout", kTimeout},
+      {"spark.timeout_check_interval", "spark.network.timeoutInterval", kTime},
+      {"spark.max_executor_failures", "spark.executor.maxNumFailures", kCount, "0> <0",
+       "spark.yarn.max.executor.failures", "3.5"},
+      {"spark.executor_failures_validity", "spark.executor.failuresValidityInterval", kTime, "-1>0s <0s",
+       "spark.yarn.executor.failuresValidityInterval", "3.5"},
+      by_default("false", only_with("spark.cluster_manager=standalone",
+                                    {"spark.supervise", "spark.driver.supervise", kBoolean})),
+      {"spark.driver_timeout", "spark.worker.timeout", kSeconds},
+      by_default("200", {"spark.shuffle.partitions", "spark.sql.shuffle.partitions", kCount, "0> <0"}),
+      {"spark.shuffle.max_retries", "spark.shuffle.io.maxRetries", kCount},
+      {"spark.shuffle.retry_wait", "spark.shuffle.io.retryWait", kTimeout},
+      {"spark.state.maintenance_interval", "spark.sql.streaming.stateStore.maintenanceInterval", kTime},
+      {"spark.state.min_deltas_for_snapshot", "spark.sql.streaming.stateStore.minDeltasForSnapshot", kCount},
+      {"cluster.workers.count", "spark.executor.instances", kCount},
+      {"cluster.workers.cores", "spark.executor.cores", kCount},
+  };
+}
+
+bool restarted_query(const systems::UnresolvedUse& use) { return use.run.counts.restarts > 0; }
+bool below_rpc_time(const systems::UnresolvedUse& use) { return systems::may_be_shorter(use, 30_s, 1_s); }
+
+/// Which failures depend on which setting of Spark.
+const systems::SettingEffects& setting_effects() {
+  using enum systems::AppliedSettings::Nature;
+  static constexpr systems::AppliedSettings kApplied[] = {
+      {"spark.fail_on_data_loss", "crash", kGuarantee, "false true"},
+      {"spark.supervise", "coordinator", kGuarantee, "false true"},
+      {"spark.task_max_failures spark.stage_max_attempts spark.min_batches_to_retain", "crash", kLimit},
+      {"spark.max_executor_failures", "crash", kLimit, "0"},
+      {"spark.executor_failures_validity", "crash", kPenalty, "0s"},
+      {"spark.network_timeout", "silent-machine freeze"},
+      {"spark.heartbeat_interval", "silent-machine"},
+      {"spark.timeout_check_interval", "silent-machine", kPenalty},
+      {"spark.polling_delay spark.locality_wait", "crash", kPenalty},
+      // A fetch is retried only if its executor dies between two stages, and deltas pile up over hours.
+      {"spark.shuffle.max_retries spark.shuffle.retry_wait spark.state.*", "crash", kPenalty},
+      {"spark.driver_timeout", "silent-coordinator", kPenalty},
+      {"spark.cluster_manager spark.startup.driver spark.startup.first_batch", "coordinator"},
+      {"spark.storage_timeout", "store", kLimit},
+      {"spark.*", "crash"},
+  };
+  static constexpr systems::DormantSettings kDormant[] = {
+      {"*restartpolicy* *onfailureretr* *onsubmissionfailureretr* spark.yarn.maxappattempts "
+       "spark.yarn.am.attemptfailures* spark.deploy.recovery* spark.sql.streaming.stop*",
+       systems::kWorkerLosses, restarted_query},
+      {"*decommission*", systems::kAbruptWorkerLosses},
+      {"spark.rpc.*timeout spark.files.fetchtimeout", systems::kWorkerExits, below_rpc_time},
+      {"spark.executor.heartbeat.maxfailures spark.port.maxretries spark.kafka.*cache.timeout", systems::kWorkerLosses},
+  };
+  static constexpr systems::SettingEffects kEffects{.applied = kApplied, .dormant = kDormant};
+  return kEffects;
+}
+
 }  // namespace
 
 const systems::Traits& system_traits() {
@@ -63,7 +139,7 @@ const systems::Traits& system_traits() {
                 .transactional_sink = "a table such as Delta Lake (Spark cannot write to Kafka exactly once)",
                 .redeployed = {"coordinators", "workers"},
                 .redeploy_settings = {"spark.supervise=true"}},
-      .real_keys = real_key_table(),
+      .real_keys = {"spark", "Spark", "--conf {}={}", keys::joined({own_keys(), keys::pod_keys()})},
       .setting_effects = &setting_effects(),
       .fidelity = {{.model = "spark",
                     .version = "Spark 4.0.0",

@@ -20,7 +20,6 @@
 #include "systems/storm/caveats.h"
 #include "systems/storm/invariants.h"
 #include "systems/storm/system.h"
-#include "systems/storm/traits.h"
 #include "systems/storm/verdict.h"
 
 namespace wavetank::storm {

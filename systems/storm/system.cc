@@ -15,7 +15,6 @@
 #include "systems/pipeline/worker_speed.h"
 #include "systems/storm/caveats.h"
 #include "systems/storm/invariants.h"
-#include "systems/storm/traits.h"
 #include "wavetank/rare_state.h"
 
 namespace wavetank::storm {

@@ -10,6 +10,10 @@ namespace wavetank::storm {
 struct StormConfig;
 
 SystemKind storm_kind();
+const systems::Traits& system_traits();
+
+/// The name of the Details::Counter of tuple trees that did not complete in time.
+inline constexpr const char* kTimedOutCounter = "tuples timed out";
 
 /// `config` outlives the instance.
 std::unique_ptr<Instance> make_instance(Run& run, const StormConfig& config);

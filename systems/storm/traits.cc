@@ -1,11 +1,15 @@
 // The traits and the remedies of Storm.
-#include "systems/storm/traits.h"
+
+#include "systems/traits.h"
 
 #include <algorithm>
 
 #include "engine/operators/log_source.h"
+#include "systems/advice/setting_effects.h"
 #include "systems/advice/stream_remedies.h"
+#include "systems/keys/rows.h"
 #include "systems/pipeline/spec.h"
+#include "systems/storm/system.h"
 
 namespace wavetank::storm {
 namespace {
@@ -67,6 +71,48 @@ void add_remedies(systems::RemedyList& remedies) {
     remedies.attribute_to_timer(phase, "storm.message_timeout", "slow tuples are replayed sooner");
 }
 
+/// The settings of Storm and the scenario keys that stand for them. A key that another one depends on comes first.
+keys::Rows own_keys() {
+  using enum keys::Form;
+  using keys::set_as;
+  return {
+      {"storm.ackers", "topology.acker.executors", kCount, "0> <0"},
+      {"storm.acking", "topology.acker.executors", kWord, "0=false null=true"},
+      {"storm.workers", "topology.workers", kCount, "0> <0"},
+      {"storm.message_timeout", "topology.message.timeout.secs", kSeconds},
+      {"storm.max_spout_pending", "topology.max.spout.pending", kCount, "null=0"},
+      set_as("# Kafka spout: setOffsetCommitPeriodMs({})",
+             {"storm.offset_commit_period", "setOffsetCommitPeriodMs", kMillis}),
+      {"storm.watermark_interval", "topology.bolts.watermark.event.interval.ms", kMillis},
+      {"storm.state.checkpoint_interval", "topology.state.checkpoint.interval.ms", kMillis},
+      {"storm.state.provider", "topology.state.provider", kWord,
+       "org.apache.storm.state.InMemoryKeyValueStateProvider=memory "
+       "org.apache.storm.redis.state.RedisKeyValueStateProvider=redis"},
+      {"storm.nimbus.monitor_interval", "nimbus.monitor.freq.secs", kSeconds},
+      {"storm.nimbus.task_timeout", "nimbus.task.timeout.secs", kSeconds},
+      {"storm.nimbus.task_launch", "nimbus.task.launch.secs", kSeconds},
+      {"storm.nimbus.session_timeout", "storm.zookeeper.session.timeout", kMillis},
+      {"storm.worker.refresh_interval", "task.refresh.poll.secs", kSeconds},
+      {"storm.worker.receive_buffer", "topology.executor.receive.buffer.size", kCount},
+  };
+}
+
+/// Which failures depend on which setting of Storm.
+const systems::SettingEffects& setting_effects() {
+  using enum systems::AppliedSettings::Nature;
+  static constexpr systems::AppliedSettings kApplied[] = {
+      {"storm.acking", "crash", kGuarantee, "false true"},
+      {"storm.state.provider", "crash", kGuarantee, "memory redis"},
+      {"storm.message_timeout", "crash freeze"},
+      {"storm.nimbus.task_timeout", "silent-machine freeze"},
+      {"storm.nimbus.* storm.worker.refresh_interval", "silent-machine", kPenalty},
+      {"storm.watermark_interval", "crash", kPenalty},
+      {"storm.*", "crash"},
+  };
+  static constexpr systems::SettingEffects kEffects{.applied = kApplied};
+  return kEffects;
+}
+
 }  // namespace
 
 const systems::Traits& system_traits() {
@@ -79,7 +125,7 @@ const systems::Traits& system_traits() {
                                   {"storm.worker.startup", "a real process takes longer"}},
                 .transactional_sink = "Kafka without transactions",
                 .redeployed = {"workers"}},
-      .real_keys = real_key_table(),
+      .real_keys = {"storm", "Storm", "{}: {}", own_keys()},
       .setting_effects = &setting_effects(),
       .fidelity = {{.model = "storm",
                     .version = "Storm 2.8.0",

@@ -1,5 +1,4 @@
 // Deployment, milestones, convergence and report details of a ZooKeeper run.
-#include "systems/zookeeper/instance.h"
 
 #include <algorithm>
 
@@ -8,6 +7,8 @@
 #include "scenarios/run/spontaneous_failures.h"
 #include "systems/zookeeper/differences.h"
 #include "systems/zookeeper/invariants.h"
+#include "systems/zookeeper/settings.h"
+#include "systems/zookeeper/system.h"
 
 namespace wavetank::zookeeper {
 namespace {

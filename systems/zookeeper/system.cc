@@ -5,9 +5,8 @@
 #include "scenarios/run/spontaneous_failures.h"
 #include "scenarios/text/protocol_model_effects.h"
 #include "systems/zookeeper/differences.h"
-#include "systems/zookeeper/instance.h"
 #include "systems/zookeeper/invariants.h"
-#include "systems/zookeeper/traits.h"
+#include "systems/zookeeper/settings.h"
 #include "wavetank/rare_state.h"
 
 namespace wavetank::zookeeper {

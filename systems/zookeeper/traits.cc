@@ -1,5 +1,8 @@
 // The traits of ZooKeeper.
-#include "systems/zookeeper/traits.h"
+#include "systems/traits.h"
+
+#include "systems/advice/setting_effects.h"
+#include "systems/zookeeper/system.h"
 
 namespace wavetank::zookeeper {
 namespace {
@@ -15,6 +18,17 @@ constexpr systems::SettingRow kSearchedSettings[] = {
     {"client.fencing", "true", 60},
     {"client.on_suspended", "recipe|stop|stop|continue", 50},
 };
+
+/// Which failures depend on which setting of ZooKeeper.
+const systems::SettingEffects& setting_effects() {
+  using enum systems::AppliedSettings::Nature;
+  static constexpr systems::AppliedSettings kApplied[] = {
+      {"client.fencing", "coordinator", kGuarantee, "false true"},
+      {"zookeeper.* client.* cluster.zookeepers.count", "coordinator silent-machine freeze"},
+  };
+  static constexpr systems::SettingEffects kEffects{.applied = kApplied};
+  return kEffects;
+}
 
 }  // namespace
 
