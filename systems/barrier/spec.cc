@@ -1,6 +1,7 @@
-// Recognising a scenario of the barrier engine.
+// Recognising a scenario of the barrier engine, and its defaults.
 #include "systems/barrier/spec.h"
 
+#include <algorithm>
 #include <typeinfo>
 
 #include "systems/barrier/system.h"
@@ -10,6 +11,12 @@ namespace wavetank::barrier {
 bool is_barrier(const scenarios::Scenario& scenario) {
   const System* const system = scenario.system.get();
   return system != nullptr && typeid(*system) == typeid(BarrierSystem);
+}
+
+Duration default_converge_within(const engine::CheckpointConfig& checkpoint) {
+  const Duration usual = scenarios::Expectations().converge_within;
+  const Duration between = std::min(std::max(checkpoint.interval, checkpoint.min_pause), Duration{INT64_MAX / 8});
+  return 2 * between < usual ? usual : usual + 3 * between;
 }
 
 }  // namespace wavetank::barrier

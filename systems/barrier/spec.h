@@ -11,4 +11,7 @@ const SystemKind& barrier_kind();
 inline scenarios::Scenario barrier_scenario() { return scenarios::Scenario(barrier_kind()); }
 bool is_barrier(const scenarios::Scenario& scenario);
 
+/// The default of `expect.converge_within`. Convergence needs two checkpoints, so it grows with long intervals.
+Duration default_converge_within(const engine::CheckpointConfig& checkpoint);
+
 }  // namespace wavetank::barrier

@@ -15,7 +15,7 @@
 #include "systems/barrier/difference_names.h"
 #include "systems/barrier/engine.h"
 #include "systems/barrier/invariants/invariants.h"
-#include "systems/barrier/text/fields.h"
+#include "systems/barrier/spec.h"
 #include "systems/barrier/traits.h"
 #include "systems/barrier/world/vocabulary.h"
 #include "systems/kafka/replication/caveats.h"
@@ -24,7 +24,6 @@
 #include "systems/pipeline/checks/unread_input.h"
 #include "systems/pipeline/guarantee.h"
 #include "systems/pipeline/plan_variants.h"
-#include "systems/pipeline/worker_speed.h"
 #include "systems/pipeline/workload/partitioning.h"
 
 namespace wavetank::barrier {
@@ -89,12 +88,7 @@ std::vector<Section> BarrierSystem::sections() {
 Roster BarrierSystem::roster() const {
   Roster roster;
   roster.add({.name = "coordinator", .count = machines.coordinators, .redundancy = Redundancy::kQuorum})
-      .add({.name = "worker",
-            .count = machines.workers.count,
-            .cores = machines.workers.cores,
-            .zones = machines.workers.zones,
-            .redundancy = Redundancy::kInterchangeable,
-            .speeds_permille = pipeline::speeds_permille(machines.workers)})
+      .add(worker_role())
       .add({.name = "broker", .count = machines.brokers})
       .add({.name = "store",
             .count = machines.stores,

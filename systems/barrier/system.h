@@ -17,7 +17,6 @@ class BarrierSystem final : public pipeline::PipelineSystem,
   Roster roster() const override;
   std::vector<RareState> engine_rare_states() const override;
   std::unique_ptr<Instance> deploy(Run& run) const override;
-  Duration duration() const override { return pipeline.workload.duration; }
   SearchHints hints() const override;
   std::optional<faults::Cycle> cycle() const override;
   oracle::Guarantee guarantee() const override;

@@ -15,7 +15,6 @@
 #include "systems/pipeline/scale/scale.h"
 #include "systems/pipeline/text/machine_fields.h"
 #include "systems/pipeline/text/pipeline_reader.h"
-#include "systems/pipeline/worker_speed.h"
 
 namespace wavetank::pipeline {
 namespace {
@@ -81,15 +80,6 @@ std::string StreamSystem::refusal(const engine::VertexSpec& vertex) const {
   if (vertex.kind == engine::VertexKind::kSource && engine::uses_database(vertex))
     return "change data capture runs only on the barrier engine";
   return {};
-}
-
-Role StreamSystem::worker_role() const {
-  return {.name = "worker",
-          .count = machines.workers.count,
-          .cores = machines.workers.cores,
-          .zones = machines.workers.zones,
-          .redundancy = Redundancy::kInterchangeable,
-          .speeds_permille = speeds_permille(machines.workers)};
 }
 
 std::vector<std::string> StreamSystem::expendable_workers() const {

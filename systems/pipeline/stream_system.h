@@ -28,14 +28,11 @@ class StreamSystem : public PipelineSystem, public scenarios::search::RelaxExten
   virtual Duration commit_interval() const = 0;
   virtual std::string_view commit_interval_key() const = 0;
 
-  /// `cluster.workers` as a role.
-  Role worker_role() const;
   /// For SearchHints::expendable: the names of all workers, unless there is only one.
   std::vector<std::string> expendable_workers() const;
 
   /// add_roles(), then the brokers and the clients.
   Roster roster() const final;
-  Duration duration() const override { return pipeline.workload.duration; }
   ScaleRules scale_rules() const override;
 
   std::span<const scenarios::RetiredKey> retired_keys() const override { return {}; }

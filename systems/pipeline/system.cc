@@ -1,11 +1,14 @@
-// The sections and expectations of a stream engine.
+// The sections, expectations, rare states and input length of a stream engine.
 #include "systems/pipeline/system.h"
 
 #include <algorithm>
+#include <vector>
 
+#include "systems/pipeline/scale/scale.h"
 #include "systems/pipeline/text/fields.h"
 #include "systems/pipeline/text/machine_fields.h"
 #include "systems/pipeline/text/rescale_steps.h"
+#include "systems/pipeline/worker_speed.h"
 
 namespace wavetank::pipeline {
 
@@ -58,6 +61,49 @@ scenarios::SystemExpectations PipelineSystem::expectations() const {
       (empty_sinks > 0 &&
        empty_sinks == std::ranges::count(pipeline.job.vertices, engine::VertexKind::kSink, &engine::VertexSpec::kind));
   return asked;
+}
+
+std::vector<RareState> PipelineSystem::rare_states() const {
+  const std::vector<RareState> of_log = {
+      {.name = "replica-joins-in-sync-set",
+       .sentence = "A Kafka replica joins the in-sync replicas.",
+       .on = {"partition.in-sync-expanded"}},
+      {.name = "truncated-replica-leads",
+       .sentence = "A Kafka broker becomes a leader after it truncated a diverged log.",
+       .on = {"partition.epoch-begun"},
+       .after = {"partition.diverged"},
+       .per = "node"},
+  };
+  std::vector<RareState> states = engine_rare_states();
+  states.insert(states.end(), of_log.begin(), of_log.end());
+  return states;
+}
+
+bool PipelineSystem::extend_input(Duration length) {
+  const auto counts_results = [](const SinkExpectation& sink) { return sink.results.has_value(); };
+  if (pipeline.expect.results || std::ranges::any_of(pipeline.expect.sinks, counts_results)) return false;
+  bool extended = false;
+  const auto extend = [&](WorkloadSpec& workload) {
+    if (!workload.file.empty() || workload.bounded || workload.duration >= length) return;
+    workload.duration = length;
+    extended = true;
+  };
+  // A source that is meant to end before the others still does.
+  for (SourceWorkload& source : pipeline.source_workloads)
+    if (source.workload.duration >= pipeline.workload.duration) extend(source.workload);
+  extend(pipeline.workload);
+  return extended;
+}
+
+bool PipelineSystem::is_warm(const scenarios::Scenario& scenario) const { return starts_warm(scenario); }
+
+Role PipelineSystem::worker_role() const {
+  return {.name = "worker",
+          .count = machines.workers.count,
+          .cores = machines.workers.cores,
+          .zones = machines.workers.zones,
+          .redundancy = Redundancy::kInterchangeable,
+          .speeds_permille = speeds_permille(machines.workers)};
 }
 
 }  // namespace wavetank::pipeline

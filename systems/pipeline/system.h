@@ -30,6 +30,7 @@ class PipelineSystem : public System,
  public:
   /// The top-level keys of a real job, `job`, `workload`, `engine`, `kafka`, and the keys of `cluster` and `expect`.
   std::vector<Section> sections() override;
+  Duration duration() const override { return pipeline.workload.duration; }
   /// Those of the engine, and those of the log.
   std::vector<RareState> rare_states() const final;
   virtual std::vector<RareState> engine_rare_states() const { return {}; }
@@ -71,6 +72,9 @@ class PipelineSystem : public System,
 
   /// What the engine promises with these settings.
   virtual oracle::Guarantee guarantee() const = 0;
+
+  /// `cluster.workers` as a role.
+  Role worker_role() const;
 
   PipelineSpec pipeline;
   MachinesSpec machines;

@@ -102,10 +102,7 @@ class SparkEngine final : public pipeline::StreamEngine {
     return job;
   }
 
-  void describe(Details& details) const override {
-    const auto& scale = pipeline::pipeline_of(scenario()).derived;
-    history_.describe(details, scale ? scale->weight : 1);
-  }
+  void describe(Details& details) const override { history_.describe(details, pipeline::scaled_weight(scenario())); }
 
   std::optional<uint64_t> warm_state_bytes() const override {
     std::optional<uint64_t> sum;

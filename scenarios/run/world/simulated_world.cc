@@ -4,8 +4,8 @@
 #include <algorithm>
 
 #include "env/check.h"
+#include "env/escape.h"
 #include "io/output_file.h"
-#include "scenarios/text/json_text.h"
 #include "sim/world.h"
 #include "wavetank/system.h"
 
@@ -123,9 +123,9 @@ class TraceFile final : public sim::TraceSink {
     if (headed_) return;
     headed_ = true;
     std::string nodes;
-    for (const NodeSpec& node : cluster_->nodes()) nodes += (nodes.empty() ? "" : ",") + json_text(node.name);
-    write(fmt::format(R"({{"trace":"{}","scenario":{},"seed":"{}","nodes":[{}]}})", kTraceFormat, json_text(scenario_),
-                      seed_, nodes) +
+    for (const NodeSpec& node : cluster_->nodes()) nodes += (nodes.empty() ? "" : ",") + escape::json(node.name);
+    write(fmt::format(R"({{"trace":"{}","scenario":{},"seed":"{}","nodes":[{}]}})", kTraceFormat,
+                      escape::json(scenario_), seed_, nodes) +
           "\n");
   }
   void write(const std::string& line) {

@@ -7,7 +7,6 @@
 #include "scenarios/text/roster.h"
 #include "systems/barrier/spec.h"
 #include "systems/barrier/system.h"
-#include "systems/barrier/text/fields.h"
 #include "systems/barrier/text/rescale_checks.h"
 #include "systems/pipeline/text/machine_fields.h"
 #include "systems/pipeline/text/pipeline_reader.h"

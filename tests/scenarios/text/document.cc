@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-#include "scenarios/text/json_text.h"
+#include "env/escape.h"
 
 namespace wavetank::scenarios {
 namespace {
@@ -175,7 +175,7 @@ TEST(Document, other_encodings_and_line_ends_give_the_same_tree) {
 
 TEST(Document, a_json_string_reads_back_as_its_text) {
   const std::string text = "a \"b\"\n\\ü";
-  EXPECT_EQ(parse_document("a.yaml", json_text(text)).root.text, text);
+  EXPECT_EQ(parse_document("a.yaml", escape::json(text)).root.text, text);
 }
 
 TEST(Document, an_unknown_alias_is_a_problem) {
