@@ -1,5 +1,4 @@
 // Deploying the roles, and judging a run.
-
 #include <algorithm>
 #include <map>
 

@@ -12,8 +12,8 @@
 #include "systems/active_replicas/kind.h"
 #include "systems/kafka/replication/caveats.h"
 #include "systems/pipeline/invariants/invariants.h"
+#include "systems/pipeline/plan_variants.h"
 #include "systems/pipeline/stream_system.h"
-#include "systems/pipeline/task_names.h"
 #include "wavetank/rare_state.h"
 
 namespace wavetank::active_replicas {

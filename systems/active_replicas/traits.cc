@@ -1,5 +1,4 @@
 // The traits of active replicas.
-
 #include "systems/traits.h"
 
 #include "systems/active_replicas/kind.h"

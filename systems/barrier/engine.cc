@@ -22,7 +22,7 @@
 #include "systems/barrier/world/job_progress.h"
 #include "systems/barrier/world/rescale_client.h"
 #include "systems/barrier/world/vocabulary.h"
-#include "systems/pipeline/object_store.h"
+#include "systems/pipeline/machines.h"
 #include "systems/pipeline/workload/partitioning.h"
 
 namespace wavetank::barrier {

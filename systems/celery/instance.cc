@@ -1,5 +1,4 @@
 // Booting the nodes, deciding when the queue is drained, and reporting.
-
 #include <fmt/format.h>
 
 #include <algorithm>

@@ -1,5 +1,4 @@
 // The traits of Celery.
-
 #include "systems/advice/setting_effects.h"
 #include "systems/advice/settings.h"
 #include "systems/celery/system.h"

@@ -18,10 +18,10 @@
 #include "systems/kafka/replication/caveats.h"
 #include "systems/kafka_consumer/caveats.h"
 #include "systems/kafka_consumer/ownership.h"
+#include "systems/pipeline/machines.h"
 #include "systems/pipeline/scale/job_shape.h"
 #include "systems/pipeline/scale/scale.h"
 #include "systems/pipeline/stream_system.h"
-#include "systems/pipeline/worker_speed.h"
 #include "wavetank/rare_state.h"
 
 namespace wavetank::kafka_consumer {

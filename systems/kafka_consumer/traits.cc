@@ -1,5 +1,4 @@
 // The traits and the remedies of a plain Kafka consumer.
-
 #include "systems/traits.h"
 
 #include "systems/advice/setting_effects.h"

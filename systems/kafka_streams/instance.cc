@@ -1,5 +1,4 @@
 // One run of Kafka Streams on the shared log.
-
 #include <fmt/format.h>
 
 #include <algorithm>

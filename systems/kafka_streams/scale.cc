@@ -7,10 +7,10 @@
 #include "engine/operators/log_source.h"
 #include "engine/operators/registry.h"
 #include "engine/record/batch.h"
+#include "systems/pipeline/machines.h"
 #include "systems/pipeline/scale/job_shape.h"
 #include "systems/pipeline/text/skew.h"
 #include "systems/pipeline/text/zipf.h"
-#include "systems/pipeline/worker_speed.h"
 
 namespace wavetank::kafka_streams {
 namespace {

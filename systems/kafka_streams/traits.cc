@@ -1,5 +1,4 @@
 // The traits of Kafka Streams.
-
 #include "systems/traits.h"
 
 #include "systems/advice/setting_effects.h"

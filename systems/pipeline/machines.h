@@ -1,11 +1,14 @@
 // The machines of a stream engine's cluster, and the settings of its log and its costs.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "engine/config.h"
+#include "scenarios/scenario.h"
 #include "systems/pipeline/spec.h"
 
 namespace wavetank::engine {
@@ -64,5 +67,25 @@ MachinesSpec& machines_of(scenarios::Scenario& scenario);
 const MachinesSpec& machines_of(const scenarios::Scenario& scenario);
 
 const engine::KafkaConfig& kafka_of(const scenarios::Scenario& scenario);
+
+/// An entry of `cluster.workers.speed` in thousandths; nothing unless it is a number from 0.01 to 100 with at most
+/// three decimals.
+std::optional<uint32_t> parse_speed_permille(std::string_view text);
+
+/// All entries, for Role::speeds_permille. Never empty; an invalid entry counts as 1.
+std::vector<uint32_t> speeds_permille(const WorkersSpec& workers);
+
+/// The speed of the worker with this index, from 0.
+double worker_speed(const WorkersSpec& workers, uint32_t index);
+
+/// The lowest speed of any entry, in thousandths.
+uint32_t slowest_speed_permille(const WorkersSpec& workers);
+
+/// What one worker gets from `cluster.object_store` in each direction: `per_client`, within its link. Nothing if the
+/// stores are ordinary machines.
+std::optional<Bandwidth> object_store_bandwidth(const scenarios::Scenario& scenario);
+
+/// For a worker with up to `transfers` at once, whose parts cannot be smaller than `least_bytes` (weighted).
+engine::MultipartConfig multipart_config(const scenarios::Scenario& scenario, uint64_t transfers, uint64_t least_bytes);
 
 }  // namespace wavetank::pipeline

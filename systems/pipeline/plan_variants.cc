@@ -1,9 +1,12 @@
 // From rescale steps and workers to plans.
 #include "systems/pipeline/plan_variants.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <utility>
 
+#include "engine/job/plan.h"
 #include "engine/job/variants.h"
 
 namespace wavetank::pipeline {
@@ -64,6 +67,19 @@ std::vector<engine::PlanVariant> plan_variants(const scenarios::Scenario& scenar
   return engine::make_variants(
       job_of(scenario),
       planned_parallelisms(pipeline_of(scenario), machines_of(scenario).workers, engine_of(scenario)));
+}
+
+std::vector<faults::TaskNames> names_of_tasks(const engine::JobSpec& job) {
+  const engine::Plan plan = engine::make_plan(job);
+  std::vector<faults::TaskNames> tasks(1);  // tasks are numbered from 1
+  for (const engine::TaskPlan& task : plan.tasks) {
+    faults::TaskNames& names = tasks.emplace_back();
+    for (const uint32_t vertex : plan.chains[task.chain].vertices) {
+      names.push_back(job.vertices[vertex].name);
+      names.push_back(fmt::format("{}/{}", names.back(), task.subtask));
+    }
+  }
+  return tasks;
 }
 
 }  // namespace wavetank::pipeline

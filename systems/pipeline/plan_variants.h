@@ -1,12 +1,13 @@
-// The parallelisms that a scenario's job can have during a run.
+// The parallelisms that a scenario's job can have during a run, and the names of its tasks.
 #pragma once
 
 #include <cstdint>
 #include <vector>
 
+#include "engine/job/graph.h"
 #include "engine/job/plan.h"
+#include "faults/selector.h"
 #include "systems/pipeline/machines.h"
-#include "systems/pipeline/task_names.h"
 
 namespace wavetank::pipeline {
 
@@ -21,6 +22,9 @@ std::vector<std::vector<uint32_t>> planned_parallelisms(const PipelineSpec& pipe
                                                         const engine::EngineConfig& config);
 
 std::vector<engine::PlanVariant> plan_variants(const scenarios::Scenario& scenario);
+
+/// The names of a valid job's tasks, by number: the first entry is empty.
+std::vector<faults::TaskNames> names_of_tasks(const engine::JobSpec& job);
 
 /// As names_of_tasks(), for the tasks of all plans.
 std::vector<faults::TaskNames> names_of_all_tasks(const PipelineSpec& pipeline, const WorkersSpec& workers,

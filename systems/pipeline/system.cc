@@ -4,11 +4,11 @@
 #include <algorithm>
 #include <vector>
 
+#include "systems/pipeline/machines.h"
 #include "systems/pipeline/scale/scale.h"
 #include "systems/pipeline/text/fields.h"
 #include "systems/pipeline/text/machine_fields.h"
 #include "systems/pipeline/text/rescale_steps.h"
-#include "systems/pipeline/worker_speed.h"
 
 namespace wavetank::pipeline {
 

@@ -1,5 +1,4 @@
 // Deployment, milestones, stages and report details of a Pulsar run.
-
 #include <algorithm>
 #include <set>
 

@@ -1,5 +1,4 @@
 // One run of Spark on the shared log.
-
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -13,7 +12,7 @@
 #include "scenarios/run/spontaneous_failures.h"
 #include "systems/pipeline/checks/gathering.h"
 #include "systems/pipeline/checks/unread_input.h"
-#include "systems/pipeline/object_store.h"
+#include "systems/pipeline/machines.h"
 #include "systems/pipeline/run/pipeline_run.h"
 #include "systems/pipeline/scale/scale.h"
 #include "systems/pipeline/workload/partitioning.h"

@@ -5,8 +5,8 @@
 
 #include "engine/operators/registry.h"
 #include "engine/spark/stages.h"
+#include "systems/pipeline/machines.h"
 #include "systems/pipeline/scale/job_shape.h"
-#include "systems/pipeline/worker_speed.h"
 
 namespace wavetank::spark {
 namespace {

@@ -1,5 +1,4 @@
 // The traits and the remedies of Spark.
-
 #include "systems/traits.h"
 
 #include "systems/advice/setting_effects.h"

@@ -1,5 +1,4 @@
 // One run of Storm: its processes, milestones and stages, and the judging of its output.
-
 #include <fmt/format.h>
 
 #include <algorithm>

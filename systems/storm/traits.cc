@@ -1,5 +1,4 @@
 // The traits and the remedies of Storm.
-
 #include "systems/traits.h"
 
 #include <algorithm>

@@ -1,5 +1,4 @@
 // Deployment, milestones, convergence and report details of a ZooKeeper run.
-
 #include <algorithm>
 
 #include "engine/zookeeper/events.h"

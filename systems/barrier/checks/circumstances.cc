@@ -26,9 +26,8 @@
 #include "systems/barrier/text/planned_load.h"
 #include "systems/barrier/text/spill.h"
 #include "systems/barrier/text/utilisation.h"
-#include "systems/pipeline/object_store.h"
+#include "systems/pipeline/machines.h"
 #include "systems/pipeline/plan_variants.h"
-#include "systems/pipeline/worker_speed.h"
 
 namespace wavetank::barrier {
 namespace {

@@ -15,7 +15,6 @@
 #include "systems/barrier/spec.h"
 #include "systems/pipeline/plan_variants.h"
 #include "systems/pipeline/run/deployment.h"
-#include "systems/pipeline/task_names.h"
 #include "wavetank/system.h"
 
 namespace wavetank::barrier {

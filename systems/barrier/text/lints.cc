@@ -11,7 +11,7 @@
 #include "systems/barrier/spec.h"
 #include "systems/barrier/text/planned_load.h"
 #include "systems/barrier/text/utilisation.h"
-#include "systems/pipeline/worker_speed.h"
+#include "systems/pipeline/machines.h"
 
 namespace wavetank::barrier {
 namespace {

@@ -20,9 +20,9 @@
 #include "systems/barrier/spec.h"
 #include "systems/barrier/text/lints.h"
 #include "systems/barrier/text/spill.h"
+#include "systems/pipeline/machines.h"
 #include "systems/pipeline/text/skew.h"
 #include "systems/pipeline/text/zipf.h"
-#include "systems/pipeline/worker_speed.h"
 
 namespace wavetank::barrier {
 namespace {

@@ -3,12 +3,12 @@
 #include "engine/operators/log_source.h"
 #include "engine/record/key_groups.h"
 #include "scenarios/text/reading.h"
+#include "systems/pipeline/machines.h"
 #include "systems/pipeline/scale/job_shape.h"
 #include "systems/pipeline/scale/scale.h"
 #include "systems/pipeline/scale/shortages.h"
 #include "systems/pipeline/text/skew.h"
 #include "systems/pipeline/text/zipf.h"
-#include "systems/pipeline/worker_speed.h"
 
 namespace wavetank::pipeline {
 

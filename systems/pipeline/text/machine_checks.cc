@@ -9,7 +9,6 @@
 #include "systems/pipeline/machines.h"
 #include "systems/pipeline/text/machine_fields.h"
 #include "systems/pipeline/text/scale.h"
-#include "systems/pipeline/worker_speed.h"
 
 namespace wavetank::pipeline {
 namespace {

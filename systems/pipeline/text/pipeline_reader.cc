@@ -19,8 +19,8 @@
 #include "systems/pipeline/text/rescale_steps.h"
 #include "systems/pipeline/text/scale.h"
 #include "systems/pipeline/text/skew.h"
-#include "systems/pipeline/text/topic_checks.h"
 #include "systems/pipeline/workload/load_changes.h"
+#include "systems/pipeline/workload/partitioning.h"
 
 namespace wavetank::pipeline {
 namespace {

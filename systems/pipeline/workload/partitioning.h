@@ -41,4 +41,10 @@ engine::JobSpec with_added_partitions(const scenarios::Scenario& scenario, engin
 WorkloadResult make_partitioned_workload(const WorkloadSpec& spec, uint32_t topic, const Partitioning& partitioning,
                                          const Random& stream, const WorkloadContext& context);
 
+/// Why the job cannot have this fault of the scenario; "" if it can, or if the fault adds no partitions.
+std::string wrong_with_added_partitions(const scenarios::Scenario& scenario, const faults::Fault& fault);
+
+/// The longest time after which the job discovers an added partition; 0s if none is added.
+Duration discovery_wait(const scenarios::Scenario& scenario);
+
 }  // namespace wavetank::pipeline
