@@ -2,6 +2,7 @@
 #include "systems/pipeline/invariants/building.h"
 
 #include "faults/judge.h"
+#include "scenarios/run/named_invariants.h"
 
 namespace wavetank::pipeline {
 
@@ -11,6 +12,16 @@ Finding Violations::finding(bool exercised, std::string summary) const {
   Finding result = all.finding(Availability());
   result.summary = std::move(summary);
   return result;
+}
+
+NamedInvariant evidence_invariant(const scenarios::InvariantDescription& description, const WaiverReasons& of_run,
+                                  std::function<Finding(Waivers&)> judge) {
+  auto finish = [waivers = Waivers(description, of_run), judge = std::move(judge)](const Availability&) mutable {
+    Finding finding = judge(waivers);
+    waivers.apply_to(finding);
+    return finding;
+  };
+  return scenarios::final_invariant({description.name, description.sentence}, std::move(finish));
 }
 
 Finding judge_alone(const NamedInvariant& invariant, const faults::History& history, const Availability& availability) {

@@ -67,6 +67,10 @@ NamedInvariant make_invariant(const scenarios::InvariantDescription& description
           std::make_unique<Waivable>(Waivers(description, of_run), std::forward<Inputs>(inputs)...)};
 }
 
+/// The same for an invariant that observes no events.
+NamedInvariant evidence_invariant(const scenarios::InvariantDescription& description, const WaiverReasons& of_run,
+                                  std::function<Finding(Waivers&)> judge);
+
 /// The finding of one invariant outside the judged run, such as in a test restore.
 Finding judge_alone(const NamedInvariant& invariant, const faults::History& history = {},
                     const Availability& availability = {});

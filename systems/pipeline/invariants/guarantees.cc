@@ -35,63 +35,53 @@ std::string describe(const Deviations& deviations, const oracle::OutputEvidence&
   return text;
 }
 
-class GuaranteeKept final : public Invariant {
- public:
-  GuaranteeKept(const oracle::OutputEvidence& output, Waivers& waivers) : output_(output), waivers_(waivers) {}
-
-  Finding finish(const Availability& /*availability*/) override {
-    switch (output_.guarantee) {
-      case oracle::Guarantee::kUpsert:
-        if (output_.latest_by_key && output_.order == oracle::KeyOrder::kAny)
-          waivers_.add(WaiverReason::kUnorderedKeys);
-        return judge_breach(oracle::compare_upsert(output_));
-      case oracle::Guarantee::kAtLeastOnce:
-        return judge_breach(oracle::compare_at_least_once(output_));
-      case oracle::Guarantee::kAtMostOnce:
-        return judge_breach(oracle::compare_at_most_once(output_));
-      case oracle::Guarantee::kExactlyOnce:
-        break;
-    }
-    return judge_exactly_once(output_);
+Finding judge_exactly_once(const oracle::OutputEvidence& output) {
+  Violations violations;
+  const std::vector<oracle::RowMismatch> mismatches = oracle::compare_rows(output);
+  uint64_t further = 0;
+  for (const oracle::RowMismatch& mismatch : mismatches) {
+    violations.add(to_string(mismatch, output));
+    further += mismatch.count() - 1;
   }
+  if (mismatches.empty())
+    return violations.finding(!output.expected.empty(),
+                              output.expected.empty()
+                                  ? "the job produced no output"
+                                  : quantity(output.expected.size(), "output record") + ", none lost or duplicated" +
+                                        (output.follows_arrivals ? "; exact for this run's arrival order" : ""));
+  Finding finding = violations.finding(true, oracle::summarise(mismatches));
+  finding.violations += further;
+  oracle::count_losses(mismatches, finding);
+  return finding;
+}
 
- private:
-  static Finding judge_exactly_once(const oracle::OutputEvidence& output) {
-    Violations violations;
-    const std::vector<oracle::RowMismatch> mismatches = oracle::compare_rows(output);
-    uint64_t further = 0;
-    for (const oracle::RowMismatch& mismatch : mismatches) {
-      violations.add(to_string(mismatch, output));
-      further += mismatch.count() - 1;
-    }
-    if (mismatches.empty())
-      return violations.finding(!output.expected.empty(),
-                                output.expected.empty()
-                                    ? "the job produced no output"
-                                    : quantity(output.expected.size(), "output record") + ", none lost or duplicated" +
-                                          (output.follows_arrivals ? "; exact for this run's arrival order" : ""));
-    Finding finding = violations.finding(true, oracle::summarise(mismatches));
-    finding.violations += further;
-    oracle::count_losses(mismatches, finding);
-    return finding;
+Finding judge_breach(const oracle::GuaranteeBreach& breach, const oracle::OutputEvidence& output, Waivers& waivers) {
+  Violations violations;
+  for (const oracle::RowMismatch& mismatch : breach.mismatches) violations.add(to_string(mismatch, output));
+  if (breach.undecided > 0) waivers.add(WaiverReason::kAmbiguousResults);
+  const Deviations all = count_deviations(output);
+  Finding finding =
+      violations.finding(!output.expected.empty(),
+                         breach.mismatches.empty() ? describe(all, output) : oracle::summarise(breach.mismatches));
+  finding.lost = all.lost;
+  finding.doubled = all.doubled + output.reprocessed;
+  return finding;
+}
+
+Finding judge_sink_guarantee(const oracle::OutputEvidence& output, Waivers& waivers) {
+  switch (output.guarantee) {
+    case oracle::Guarantee::kUpsert:
+      if (output.latest_by_key && output.order == oracle::KeyOrder::kAny) waivers.add(WaiverReason::kUnorderedKeys);
+      return judge_breach(oracle::compare_upsert(output), output, waivers);
+    case oracle::Guarantee::kAtLeastOnce:
+      return judge_breach(oracle::compare_at_least_once(output), output, waivers);
+    case oracle::Guarantee::kAtMostOnce:
+      return judge_breach(oracle::compare_at_most_once(output), output, waivers);
+    case oracle::Guarantee::kExactlyOnce:
+      break;
   }
-
-  Finding judge_breach(const oracle::GuaranteeBreach& breach) {
-    Violations violations;
-    for (const oracle::RowMismatch& mismatch : breach.mismatches) violations.add(to_string(mismatch, output_));
-    if (breach.undecided > 0) waivers_.add(WaiverReason::kAmbiguousResults);
-    const Deviations all = count_deviations(output_);
-    Finding finding =
-        violations.finding(!output_.expected.empty(),
-                           breach.mismatches.empty() ? describe(all, output_) : oracle::summarise(breach.mismatches));
-    finding.lost = all.lost;
-    finding.doubled = all.doubled + output_.reprocessed;
-    return finding;
-  }
-
-  const oracle::OutputEvidence& output_;
-  Waivers& waivers_;
-};
+  return judge_exactly_once(output);
+}
 
 scenarios::InvariantDescription exactly_once_description() {
   return {.name = "exactly-once",
@@ -172,7 +162,8 @@ scenarios::InvariantDescription guarantee_description(oracle::Guarantee guarante
 }
 
 NamedInvariant check_guarantee(const oracle::OutputEvidence& output, const WaiverReasons& of_run) {
-  return make_invariant<GuaranteeKept>(guarantee_description(output.guarantee), of_run, output);
+  return evidence_invariant(guarantee_description(output.guarantee), of_run,
+                            [&output](Waivers& waivers) { return judge_sink_guarantee(output, waivers); });
 }
 
 }  // namespace wavetank::pipeline

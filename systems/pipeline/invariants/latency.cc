@@ -26,33 +26,25 @@ std::string latency_witness(const faults::OutputLatency& latency) {
                      latency.results, cause);
 }
 
-class LatencyLimit final : public Invariant {
- public:
-  explicit LatencyLimit(ConsumerEvidence consumer) : consumer_(std::move(consumer)) {}
-
-  Finding finish(const Availability& /*availability*/) override {
-    Violations violations;
-    if (consumer_.latency_limits == faults::LatencyLimits{}) return violations.finding(false, "no limit is set");
-    const faults::OutputLatency& latency = consumer_.view.latency;
-    if (latency.results == 0) return violations.finding(false, "no result was due while input arrived");
-    const faults::LatencyLimits& limits = consumer_.latency_limits;
-    const std::array<LimitedLatency, 3> figures{{{"p50", limits.p50, latency.p50, latency.p50_censored},
-                                                 {"p99", limits.p99, latency.p99, latency.p99_censored},
-                                                 {"max", limits.max, latency.max, latency.censored > 0}}};
-    std::vector<std::string> met;
-    std::vector<std::string> exceeded;
-    for (const auto& [name, limit, value, censored] : figures)
-      if (limit)
-        (censored || value > *limit ? exceeded : met)
-            .push_back(fmt::format("{} {}", name, faults::with_limit(value, *limit, censored)));
-    if (exceeded.empty()) return violations.finding(true, fmt::format("{}", fmt::join(met, ", ")));
-    violations.add(latency_witness(latency));
-    return violations.finding(true, fmt::format("{}", fmt::join(exceeded, ", ")));
-  }
-
- private:
-  ConsumerEvidence consumer_;
-};
+Finding judge_latency_limits(const ConsumerEvidence& consumer) {
+  Violations violations;
+  if (consumer.latency_limits == faults::LatencyLimits{}) return violations.finding(false, "no limit is set");
+  const faults::OutputLatency& latency = consumer.view.latency;
+  if (latency.results == 0) return violations.finding(false, "no result was due while input arrived");
+  const faults::LatencyLimits& limits = consumer.latency_limits;
+  const std::array<LimitedLatency, 3> figures{{{"p50", limits.p50, latency.p50, latency.p50_censored},
+                                               {"p99", limits.p99, latency.p99, latency.p99_censored},
+                                               {"max", limits.max, latency.max, latency.censored > 0}}};
+  std::vector<std::string> met;
+  std::vector<std::string> exceeded;
+  for (const auto& [name, limit, value, censored] : figures)
+    if (limit)
+      (censored || value > *limit ? exceeded : met)
+          .push_back(fmt::format("{} {}", name, faults::with_limit(value, *limit, censored)));
+  if (exceeded.empty()) return violations.finding(true, fmt::format("{}", fmt::join(met, ", ")));
+  violations.add(latency_witness(latency));
+  return violations.finding(true, fmt::format("{}", fmt::join(exceeded, ", ")));
+}
 
 }  // namespace
 
@@ -71,7 +63,8 @@ scenarios::InvariantDescription latency_description() {
 }
 
 NamedInvariant check_latency(ConsumerEvidence consumer) {
-  return make_invariant<LatencyLimit>(latency_description(), {}, std::move(consumer));
+  return evidence_invariant(latency_description(), {},
+                            [consumer = std::move(consumer)](Waivers&) { return judge_latency_limits(consumer); });
 }
 
 }  // namespace wavetank::pipeline

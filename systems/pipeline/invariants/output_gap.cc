@@ -14,25 +14,17 @@ std::string gap_witness(const faults::OutputGap& gap) {
                      for_people(gap.length), to_string(gap.began), gap.cause.empty() ? "" : ": " + gap.cause);
 }
 
-class OutputGapLimit final : public Invariant {
- public:
-  explicit OutputGapLimit(ConsumerEvidence consumer) : consumer_(std::move(consumer)) {}
-
-  Finding finish(const Availability& /*availability*/) override {
-    Violations violations;
-    if (!consumer_.gap_limit) return violations.finding(false, "no limit is set");
-    const faults::OutputGap& longest = consumer_.view.longest_gap;
-    if (longest.length == 0_s) return violations.finding(false, "no result was due while input arrived");
-    const faults::OutputGap& worst = consumer_.deciding_gap();
-    if (worst.censored || worst.length > *consumer_.gap_limit) violations.add(gap_witness(worst));
-    std::string summary = "longest gap " + faults::with_limit(worst.length, *consumer_.gap_limit, worst.censored);
-    if (worst.censored) summary += "; output did not resume while input arrived";
-    return violations.finding(true, std::move(summary));
-  }
-
- private:
-  ConsumerEvidence consumer_;
-};
+Finding judge_gap_limit(const ConsumerEvidence& consumer) {
+  Violations violations;
+  if (!consumer.gap_limit) return violations.finding(false, "no limit is set");
+  const faults::OutputGap& longest = consumer.view.longest_gap;
+  if (longest.length == 0_s) return violations.finding(false, "no result was due while input arrived");
+  const faults::OutputGap& worst = consumer.deciding_gap();
+  if (worst.censored || worst.length > *consumer.gap_limit) violations.add(gap_witness(worst));
+  std::string summary = "longest gap " + faults::with_limit(worst.length, *consumer.gap_limit, worst.censored);
+  if (worst.censored) summary += "; output did not resume while input arrived";
+  return violations.finding(true, std::move(summary));
+}
 
 }  // namespace
 
@@ -50,7 +42,8 @@ scenarios::InvariantDescription output_gap_description() {
 }
 
 NamedInvariant check_output_gap(ConsumerEvidence consumer) {
-  return make_invariant<OutputGapLimit>(output_gap_description(), {}, std::move(consumer));
+  return evidence_invariant(output_gap_description(), {},
+                            [consumer = std::move(consumer)](Waivers&) { return judge_gap_limit(consumer); });
 }
 
 }  // namespace wavetank::pipeline

@@ -14,30 +14,22 @@ std::string words_of(CountRange range) {
   return range.least == 0 ? fmt::format("at most {}", range.most) : fmt::format("{} to {}", range.least, range.most);
 }
 
-class OutputSize final : public Invariant {
- public:
-  explicit OutputSize(std::vector<SizeEvidence> sizes) : sizes_(std::move(sizes)) {}
-
-  Finding finish(const Availability& /*availability*/) override {
-    Violations violations;
-    std::string counts;
-    bool wrong_late_count = false;
-    for (const SizeEvidence& size : sizes_) {
-      const std::string count = fmt::format("{} {} in {}", size.count, size.what, size.where);
-      counts += (counts.empty() ? "" : ", ") + count;
-      if (size.expected.contains(size.count)) continue;
-      violations.add(fmt::format("{}, expected {}", count, words_of(size.expected)));
-      wrong_late_count |= size.kind == SizeEvidence::Kind::kLate;
-    }
-    if (sizes_.empty()) return violations.finding(false, "the output was not counted");
-    Finding finding = violations.finding(true, std::move(counts));
-    if (wrong_late_count) finding.violated_parts = {"late"};
-    return finding;
+Finding judge_output_size(const std::vector<SizeEvidence>& sizes) {
+  Violations violations;
+  std::string counts;
+  bool wrong_late_count = false;
+  for (const SizeEvidence& size : sizes) {
+    const std::string count = fmt::format("{} {} in {}", size.count, size.what, size.where);
+    counts += (counts.empty() ? "" : ", ") + count;
+    if (size.expected.contains(size.count)) continue;
+    violations.add(fmt::format("{}, expected {}", count, words_of(size.expected)));
+    wrong_late_count |= size.kind == SizeEvidence::Kind::kLate;
   }
-
- private:
-  std::vector<SizeEvidence> sizes_;
-};
+  if (sizes.empty()) return violations.finding(false, "the output was not counted");
+  Finding finding = violations.finding(true, std::move(counts));
+  if (wrong_late_count) finding.violated_parts = {"late"};
+  return finding;
+}
 
 }  // namespace
 
@@ -57,7 +49,8 @@ scenarios::InvariantDescription output_size_description() {
 }
 
 NamedInvariant check_output_size(std::vector<SizeEvidence> sizes, const WaiverReasons& of_run) {
-  return make_invariant<OutputSize>(output_size_description(), of_run, std::move(sizes));
+  return evidence_invariant(output_size_description(), of_run,
+                            [sizes = std::move(sizes)](Waivers&) { return judge_output_size(sizes); });
 }
 
 }  // namespace wavetank::pipeline

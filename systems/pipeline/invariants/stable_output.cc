@@ -14,39 +14,31 @@ std::string words_of(const oracle::OutputRow& row, const ReadingEvidence& readin
                      reading.name_value ? reading.name_value(row.value) : std::to_string(row.value));
 }
 
-class StableOutput final : public Invariant {
- public:
-  explicit StableOutput(std::vector<ReadingEvidence> readings) : readings_(std::move(readings)) {}
+std::string change_witness(const ReadingEvidence& reading) {
+  std::string text = fmt::format("{} record {}: ", reading.partition, reading.same);
+  text += reading.followed_next.empty() ? "a record" : words_of(reading.followed_next.front(), reading);
+  text += " was read as committed";
+  if (reading.whole_next.empty()) return text + fmt::format("; the partition later had only {} records", reading.whole);
+  return text + "; it was later replaced by " + words_of(reading.whole_next.front(), reading);
+}
 
-  Finding finish(const Availability& /*availability*/) override {
-    Violations violations;
-    uint64_t seen = 0;
-    uint64_t unstable = 0;
-    for (const ReadingEvidence& reading : readings_) {
-      seen += reading.followed;
-      if (reading.same >= reading.followed) continue;
-      // What comes after the first difference may only be shifted: a partition that is not stable is one violation.
-      ++unstable;
-      violations.add(witness(reading));
-    }
-    if (readings_.empty()) return violations.finding(false, "no output was consumed during the run");
-    return violations.finding(
-        seen > 0, unstable == 0
-                      ? quantity(seen, "committed record") + " consumed, none changed later"
-                      : fmt::format("{} of {} partitions changed after they were read", unstable, readings_.size()));
+Finding judge_stable_output(const std::vector<ReadingEvidence>& readings) {
+  Violations violations;
+  uint64_t seen = 0;
+  uint64_t unstable = 0;
+  for (const ReadingEvidence& reading : readings) {
+    seen += reading.followed;
+    if (reading.same >= reading.followed) continue;
+    // What comes after the first difference may only be shifted: a partition that is not stable is one violation.
+    ++unstable;
+    violations.add(change_witness(reading));
   }
-
- private:
-  std::vector<ReadingEvidence> readings_;
-  static std::string witness(const ReadingEvidence& reading) {
-    std::string text = fmt::format("{} record {}: ", reading.partition, reading.same);
-    text += reading.followed_next.empty() ? "a record" : words_of(reading.followed_next.front(), reading);
-    text += " was read as committed";
-    if (reading.whole_next.empty())
-      return text + fmt::format("; the partition later had only {} records", reading.whole);
-    return text + "; it was later replaced by " + words_of(reading.whole_next.front(), reading);
-  }
-};
+  if (readings.empty()) return violations.finding(false, "no output was consumed during the run");
+  return violations.finding(
+      seen > 0, unstable == 0
+                    ? quantity(seen, "committed record") + " consumed, none changed later"
+                    : fmt::format("{} of {} partitions changed after they were read", unstable, readings.size()));
+}
 
 }  // namespace
 
@@ -64,7 +56,8 @@ scenarios::InvariantDescription stable_output_description() {
 }
 
 NamedInvariant check_stable_output(std::vector<ReadingEvidence> readings, const WaiverReasons& of_run) {
-  return make_invariant<StableOutput>(stable_output_description(), of_run, std::move(readings));
+  return evidence_invariant(stable_output_description(), of_run,
+                            [readings = std::move(readings)](Waivers&) { return judge_stable_output(readings); });
 }
 
 }  // namespace wavetank::pipeline
