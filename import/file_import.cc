@@ -8,7 +8,7 @@
 #include <filesystem>
 
 #include "env/escape.h"
-#include "import/text.h"
+#include "env/text.h"
 #include "scenarios/text/name.h"
 #include "scenarios/text/override.h"
 #include "scenarios/text/tree_writer.h"

@@ -5,14 +5,14 @@
 
 #include <algorithm>
 
-#include "import/text.h"
+#include "env/text.h"
 
 namespace wavetank::imports {
 namespace {
 
 bool is_sql(const TextFile& file) {
   return std::ranges::any_of(lines_of(lower_case(file.text)), [](const std::string& line) {
-    const std::string text = trimmed(line);
+    const std::string text = stripped(line);
     return text.starts_with("create ") || text.starts_with("insert ") || text.starts_with("select ") ||
            text.starts_with("set '");
   });
@@ -25,14 +25,14 @@ bool is_environment_file(const TextFile& file) {
 void read_environment_file(const TextFile& file, Properties& variables) {
   int number = 0;
   for (const std::string& whole : lines_of(file.text)) {
-    const std::string line = trimmed(whole.starts_with("export ") ? whole.substr(7) : whole);
+    const std::string line = stripped(whole.starts_with("export ") ? whole.substr(7) : whole);
     const size_t equals = line.find('=');
     ++number;
     if (equals == std::string::npos || line.starts_with('#')) continue;
-    std::string value = trimmed(line.substr(equals + 1, line.find(" #", equals) - equals - 1));
+    std::string value = stripped(line.substr(equals + 1, line.find(" #", equals) - equals - 1));
     if (value.size() > 1 && value.front() == value.back() && mentions("\"'", value.substr(0, 1)))
       value = value.substr(1, value.size() - 2);
-    variables.add({trimmed(line.substr(0, equals)), value, file.place(number)});
+    variables.add({stripped(line.substr(0, equals)), value, file.place(number)});
   }
 }
 
@@ -45,7 +45,7 @@ bool looks_like_helm_values(const TextFile& file) {
   if (!is_yaml(file)) return false;
   return mentions(lower_case(file.base), "values") ||
          std::ranges::any_of(lines_of(file.text), [](const std::string& line) {
-           return is_among(trimmed(line.substr(0, line.find(':'))) + ":",
+           return is_among(stripped(line.substr(0, line.find(':'))) + ":",
                            "flinkVersion: flinkConfiguration: sparkConf: replicaCount: nameOverride: fullnameOverride: "
                            "pullPolicy:");
          });
@@ -124,7 +124,7 @@ Result<RealInputs> read_inputs(const Importer& importer, const std::vector<std::
   for (const std::string& path : paths) {
     Result<TextFile> file = read_text_file(path);
     if (!file) return tl::unexpected(file.error());
-    if (trimmed(file->text).empty() && file->base != "__init__.py") return file->error(0, "the file is empty");
+    if (stripped(file->text).empty() && file->base != "__init__.py") return file->error(0, "the file is empty");
     if (is_environment_file(*file)) {
       read_environment_file(*file, variables);
     } else if (is_manifest(*file)) {

@@ -4,7 +4,7 @@
 #include <fmt/format.h>
 
 #include "env/escape.h"
-#include "import/text.h"
+#include "env/text.h"
 
 namespace wavetank::imports {
 namespace {
@@ -56,7 +56,7 @@ struct PlaceholderExpansion {
     if (name == "file" || fallback.starts_with('/') || fallback.starts_with('?')) return {};
     if (shell && fallback.starts_with('-')) fallback.remove_prefix(1);
     assumed = true;
-    return expand(trimmed(fallback));
+    return expand(stripped(fallback));
   }
 };
 
@@ -122,7 +122,7 @@ void import_property(const keys::RealKey& row, const Property& property, Choices
     choices.choose(key, *value, property.basis(), property.from());
   else if (value.error().code == ErrorCode::kNotFound && !choices.given(key))
     choices.unresolved(std::string(row.real),
-                       fmt::format("{}: the model lacks the value {}", property.place, trimmed(property.value)));
+                       fmt::format("{}: the model lacks the value {}", property.place, stripped(property.value)));
   else
     choices.ask(key, "VALUE", property.from() + ": " + value.error().message);
 }

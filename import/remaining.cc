@@ -9,7 +9,7 @@
 #include <cctype>
 #include <set>
 
-#include "import/text.h"
+#include "env/text.h"
 
 namespace wavetank::imports {
 namespace {
@@ -66,7 +66,7 @@ bool is_plain_word(const std::string& word) {
 }  // namespace
 
 bool could_change_verdict(const RemainingRules& rules, const std::string& name, const std::string& value) {
-  if (!matching_pattern(rules.harmless, name + "=" + trimmed(value), true).empty()) return false;
+  if (!matching_pattern(rules.harmless, name + "=" + stripped(value), true).empty()) return false;
   if (!matching_pattern(rules.decisive, name).empty()) return true;
   if (!matching_pattern(rules.families, name).empty() || !matching_pattern(rules.harmless, name).empty()) return false;
   const std::string letters = letters_of(name);
@@ -91,7 +91,7 @@ std::string printable_name(const std::string& key) {
 }
 
 bool has_printable_value(const Property& property) {
-  const std::string value = lower_case(trimmed(property.value));
+  const std::string value = lower_case(stripped(property.value));
   const std::vector<std::string> words = words_in_name(property.key);
   if (!property.unknown.empty() || words.empty() || printable_name(property.key).ends_with('*')) return false;
   const bool word = !value.empty() && value.size() <= 24 &&
@@ -112,7 +112,7 @@ void account_for_remaining(const RemainingRules& rules, const Properties& proper
       choices.unresolved(
           printable ? printable_name(property.key) : "line." + line,
           property.place + ": the model lacks it" +
-              (printable && has_printable_value(property) ? "; it is " + lower_case(trimmed(property.value)) : ""));
+              (printable && has_printable_value(property) ? "; it is " + lower_case(stripped(property.value)) : ""));
     else if (const std::string family = matching_pattern(rules.families, name); !family.empty())
       families.insert(replaced(family.substr(family.starts_with('*') ? 1 : 0), "?", "."));
     else

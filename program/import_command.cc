@@ -13,9 +13,9 @@
 #include "cli/output.h"
 #include "cli/run_one.h"
 #include "env/escape.h"
+#include "env/text.h"
 #include "import/flink/job_manager.h"
 #include "import/flink/rest_client.h"
-#include "import/text.h"
 #include "io/checksum.h"
 #include "io/output_file.h"
 #include "program/commands.h"
@@ -124,11 +124,11 @@ void describe_importer(CLI::App& outer, const imports::Importer& importer, Impor
              importer.name == "celery" ? "Select one of several Python modules or classes with settings"
                                        : "The active profiles of Spring or Quarkus, separated by commas");
   if (flink) describe_rest_options(command, own, request);
-  command.footer(fmt::format(
-      "{}\n\nExamples:\n  wavetank import {} {}\n{}\nExit codes:\n"
-      "  0 imported   2 usage error, or the job cannot be reached or imported   3 internal error",
-      importer.printed, importer.name,
-      imports::replaced(std::string(importer.example), "job.yaml ", "job.yaml \\\n    "), flink ? kFlinkHelp : ""));
+  command.footer(
+      fmt::format("{}\n\nExamples:\n  wavetank import {} {}\n{}\nExit codes:\n"
+                  "  0 imported   2 usage error, or the job cannot be reached or imported   3 internal error",
+                  importer.printed, importer.name,
+                  replaced(std::string(importer.example), "job.yaml ", "job.yaml \\\n    "), flink ? kFlinkHelp : ""));
 }
 
 void describe_import(CLI::App& outer, ImportRequest& own, Request& request) {
@@ -188,7 +188,7 @@ int import_from_files(const Request& request, const ImportRequest& own) {
   say(render_import(done->summary, {.color = colors(request)}), columns(request));
   std::string next = "\nNext:\n  wavetank run {}\n";
   for (const std::string& step : done->next_steps) next += "  wavetank " + step + "\n";
-  say(imports::replaced(next, "{}", escape::shell(own.output)));
+  say(replaced(next, "{}", escape::shell(own.output)));
   return kHeld;
 }
 

@@ -10,7 +10,6 @@
 #include <cstdio>
 #include <cstdlib>
 #include <filesystem>
-#include <sstream>
 #include <tuple>
 
 #include "cli/build.h"
@@ -22,6 +21,7 @@
 #include "cli/run_one.h"
 #include "cli/shrinking.h"
 #include "env/escape.h"
+#include "env/text.h"
 #include "io/output_file.h"
 #include "io/programs.h"
 #include "real/host/prerequisites.h"
@@ -80,8 +80,7 @@ std::string real_options_text(const RealRequest& request) {
 int real_failure(const Error& error) {
   if (was_interrupted()) return kInterrupted;
   print_error("{}", escape::terminal(error.message));
-  std::istringstream hint(error.hint);
-  for (std::string line; std::getline(hint, line);)
+  for (const std::string& line : lines_of(error.hint))
     fmt::print(stderr, "  {}\n", escape::log_commands(escape::terminal(line)));
   return error.code == ErrorCode::kInputOutput ? kOwnFailure : kUsageError;
 }

@@ -7,6 +7,7 @@
 
 #include "cli/commands.h"
 #include "cli/files.h"
+#include "cli/options.h"
 #include "cli/output.h"
 #include "env/escape.h"
 #include "io/output_file.h"
@@ -43,50 +44,44 @@ struct TestRequest {
   std::vector<const CLI::Option*> describing;  ///< the options that only stand for a scenario
 };
 
+template <class T>
+CLI::Option* add_typed(CLI::App& command, const char* name, T& value, const char* type, const char* help) {
+  return command.add_option(name, value, help)->type_name(type)->allow_extra_args(false);
+}
+
 void describe_application(CLI::App& command, TestRequest& own) {
-  const auto list = [&](const char* name, std::vector<std::string>& values, const char* type, const char* help) {
-    return command.add_option(name, values, help)->type_name(type)->allow_extra_args(false);
-  };
   real::ApplicationSpec& spec = own.application;
   const std::vector<CLI::Option*> options{
-      list("--input", own.inputs, "TOPIC=FILE",
-           "Send the records of the file (lines, JSON, CSV or a dump) to this topic; repeat for several"),
-      command
-          .add_option("--input-format", own.input.format,
-                      "Read the files as lines, json, csv, console, kcat or rpk (default: detected)")
-          ->type_name("FORMAT"),
-      command.add_option("--records", own.input.records, "Send this many records to each topic, repeating the file")
-          ->type_name("N"),
-      command
-          .add_option("--unique", own.input.unique,
-                      "Change this field in each repetition: a JSON path, a column's name or number, or kafka.key")
-          ->type_name("FIELD"),
-      command.add_option("--key", own.input.key, "Use this field of each line as its Kafka key")->type_name("FIELD"),
-      command.add_option("--event-time", own.input.event_time, "Advance the time in this field in each repetition")
-          ->type_name("FIELD"),
+      add_typed(command, "--input", own.inputs, "TOPIC=FILE",
+                "Send the records of the file (lines, JSON, CSV or a dump) to this topic; repeat for several"),
+      add_typed(command, "--input-format", own.input.format, "FORMAT",
+                "Read the files as lines, json, csv, console, kcat or rpk (default: detected)"),
+      add_typed(command, "--records", own.input.records, "N",
+                "Send this many records to each topic, repeating the file"),
+      add_typed(command, "--unique", own.input.unique, "FIELD",
+                "Change this field in each repetition: a JSON path, a column's name or number, or kafka.key"),
+      add_typed(command, "--key", own.input.key, "FIELD", "Use this field of each line as its Kafka key"),
+      add_typed(command, "--event-time", own.input.event_time, "FIELD",
+                "Advance the time in this field in each repetition"),
       command.add_flag("--keep-timestamps", own.input.keep_timestamps,
                        "Send the timestamps of the dump or of --event-time, not the current time"),
-      command
-          .add_option("--partitions", own.input.partitions,
-                      "Partitions of each input topic (default: 4, or those of a dump)")
-          ->type_name("N"),
-      command.add_option("--rate", own.rate, "Send at this rate, such as 50/s (default: all within 10s)")
-          ->type_name("RATE"),
+      add_typed(command, "--partitions", own.input.partitions, "N",
+                "Partitions of each input topic (default: 4, or those of a dump)"),
+      add_typed(command, "--rate", own.rate, "RATE", "Send at this rate, such as 50/s (default: all within 10s)"),
       command.add_flag("--backlog", spec.backlog,
                        "Write the input before the application starts, and let it exit with 0"),
-      command
-          .add_option("--workers", own.workers, "Run this many instances of the command (default: 1), or TaskManagers")
-          ->type_name("N")
+      add_typed(command, "--workers", own.workers, "N",
+                "Run this many instances of the command (default: 1), or TaskManagers")
           ->check(CLI::Range(1U, 100U).description("")),
-      list("--env", spec.workers.env, "NAME=VALUE",
-           "Set a variable; ${KAFKA_BOOTSTRAP_SERVERS} and ${WAVETANK_DATA} expand"),
-      list("--address", spec.kafka.addresses, "HOST:PORT",
-           "Make the brokers reachable there, besides localhost:9092 and kafka:9092"),
-      list("--output", own.outputs, "TOPIC[=GUARANTEE]",
-           "Judge this topic, as exactly_once or at_least_once, or not at all with none"),
-      list("--ignore", own.ignore, "TOPIC:FIELD", "Do not compare this field of an output"),
-      command.add_option("-o,--write", own.file, "Write the scenario to this new file (default: wavetank-test.yaml)")
-          ->type_name("PATH")};
+      add_typed(command, "--env", spec.workers.env, "NAME=VALUE",
+                "Set a variable; ${KAFKA_BOOTSTRAP_SERVERS} and ${WAVETANK_DATA} expand"),
+      add_typed(command, "--address", spec.kafka.addresses, "HOST:PORT",
+                "Make the brokers reachable there, besides localhost:9092 and kafka:9092"),
+      add_typed(command, "--output", own.outputs, "TOPIC[=GUARANTEE]",
+                "Judge this topic, as exactly_once or at_least_once, or not at all with none"),
+      add_typed(command, "--ignore", own.ignore, "TOPIC:FIELD", "Do not compare this field of an output"),
+      add_typed(command, "-o,--write", own.file, "PATH",
+                "Write the scenario to this new file (default: wavetank-test.yaml)")};
   for (CLI::Option* option : options)
     own.describing.push_back(option->group("The application, in place of a scenario"));
 }
@@ -94,16 +89,14 @@ void describe_application(CLI::App& command, TestRequest& own) {
 void describe_flink_job(CLI::App& command, TestRequest& own) {
   real::FlinkSpec& job = own.application.flink;
   for (CLI::Option* option :
-       {command.add_option("--flink", job.jar, "Run this job on a Flink cluster; its arguments follow --")
-            ->type_name("JAR"),
-        command.add_option("--flink-config", job.config, "Its config.yaml or flink-conf.yaml")->type_name("FILE"),
-        command.add_option("--class", job.main_class, "Its main class (default: the manifest's)")->type_name("NAME"),
-        command.add_option("-D,--flink-property", job.properties, "Override a setting")->type_name("KEY=VALUE"),
-        command.add_option("--flink-library", job.libraries, "Add a jar, or a folder of jars")->type_name("PATH"),
-        command
-            .add_option("--flink-version", job.version, "Such as 1.20 (default: $FLINK_HOME, or the latest installed)")
-            ->type_name("VERSION")})
-    own.describing.push_back(option->allow_extra_args(false)->group(kFlinkOptionGroup));
+       {add_typed(command, "--flink", job.jar, "JAR", "Run this job on a Flink cluster; its arguments follow --"),
+        add_typed(command, "--flink-config", job.config, "FILE", "Its config.yaml or flink-conf.yaml"),
+        add_typed(command, "--class", job.main_class, "NAME", "Its main class (default: the manifest's)"),
+        add_typed(command, "-D,--flink-property", job.properties, "KEY=VALUE", "Override a setting"),
+        add_typed(command, "--flink-library", job.libraries, "PATH", "Add a jar, or a folder of jars"),
+        add_typed(command, "--flink-version", job.version, "VERSION",
+                  "Such as 1.20 (default: $FLINK_HOME, or the latest installed)")})
+    own.describing.push_back(option->group(kFlinkOptionGroup));
 }
 
 void describe_test(CLI::App& command, TestRequest& own, Request& request, OptionTexts& texts) {
@@ -115,32 +108,22 @@ void describe_test(CLI::App& command, TestRequest& own, Request& request, Option
   describe_flink_job(command, own);
   command.add_flag("--check", own.check, "Only check that this machine has all that a test needs");
   command.add_flag("--install-kafka", own.install, "Download Kafka with Maven into the user's cache");
-  command.add_option("--install-flink", own.install_flink, "Download Flink 1.20 or 2 likewise")->type_name("VERSION");
+  add_text(command, "--install-flink", own.install_flink, "VERSION", "Download Flink 1.20 or 2 likewise");
   add_settings(command, request);
-  command.add_option("--seed", texts.seed, "The seed of the run or the search (default: 1)")->type_name("N");
-  command
-      .add_option("--check-determinism", texts.check_determinism,
-                  "With --deterministic: replay this share of the runs twice, and name the first call that differs")
-      ->type_name("SHARE");
-  command.add_option("--seeds", texts.seeds, "Run the scenario's own faults N times")->type_name("N|A..B");
-  command
-      .add_option("-j,--jobs", request.jobs,
-                  "The most runs at once (default: as many as the cores allow in a search, else 1)")
-      ->type_name("N")
-      ->check(CLI::Range(0U, 1024U).description(""));
-  command.add_option("--shard", texts.shard, "Run one shard of the faults, such as 2/4")->type_name("2/4|auto");
-  command
-      .add_option("--max-fail", request.max_fail,
-                  "Stop after N failures (default: 1, or all runs of the scenario's own faults)")
-      ->type_name("N");
+  add_text(command, "--seed", texts.seed, "N", "The seed of the run or the search (default: 1)");
+  add_text(command, "--check-determinism", texts.check_determinism, "SHARE",
+           "With --deterministic: replay this share of the runs twice, and name the first call that differs");
+  add_text(command, "--seeds", texts.seeds, "N|A..B", "Run the scenario's own faults N times");
+  add_jobs(command, request, "The most runs at once (default: as many as the cores allow in a search, else 1)");
+  add_text(command, "--shard", texts.shard, "2/4|auto", "Run one shard of the faults, such as 2/4");
+  add_typed(command, "--max-fail", request.max_fail, "N",
+            "Stop after N failures (default: 1, or all runs of the scenario's own faults)");
   command
       .add_flag("--shrink{auto}", request.shrink.budget,
                 "Shrink the scenario's own faults if they fail, for at most TIME (default: 10min)")
       ->type_name("[=TIME]");
-  command
-      .add_option("--failures", request.failures,
-                  "Write reproducers and records to this directory (default: wavetank-failures)")
-      ->type_name("DIR");
+  add_text(command, "--failures", request.failures, "DIR",
+           "Write reproducers and records to this directory (default: wavetank-failures)");
   command.add_flag("--timeline", request.timeline, "Show the full timeline of a failing run");
   add_verbose(command, request);
   add_documents(command, request, false);

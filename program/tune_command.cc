@@ -192,9 +192,9 @@ int exit_code(const Tuning& tuning) {
   if (tuning.interrupted) return 130;
   if (!tuning.recommendation.given)
     return std::ranges::any_of(tuning.candidates, tuning::is_too_close) ? kInconclusive : kDifferent;
-  const bool undecided =
-      std::any_of(tuning.recommendation.fresh.limits.begin(), tuning.recommendation.fresh.limits.end(),
-                  [](const auto& limit) { return limit.kind != tuning::LimitCheck::Kind::kMet; });
+  const bool undecided = std::ranges::any_of(tuning.recommendation.fresh.limits, [](const auto& limit) {
+    return limit.kind != tuning::LimitCheck::Kind::kMet;
+  });
   return undecided || !tuning.recommendation.separated ? kInconclusive : kHeld;
 }
 

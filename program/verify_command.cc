@@ -14,6 +14,7 @@
 #include "cli/output.h"
 #include "env/calendar.h"
 #include "env/escape.h"
+#include "env/text.h"
 #include "io/inputs.h"
 #include "program/commands.h"
 #include "program/verify_progress.h"
@@ -31,11 +32,7 @@ namespace {
 
 int verify_failure(const Error& error) {
   print_error("{}", escape::terminal(error.message));
-  for (std::string_view hint = error.hint; !hint.empty();) {
-    const std::string_view line = hint.substr(0, hint.find('\n'));
-    if (!line.empty()) fmt::print(stderr, "  {}\n", escape::terminal(line));
-    hint.remove_prefix(std::min(hint.size(), line.size() + 1));
-  }
+  for (const std::string& line : words_of(error.hint, "\n")) fmt::print(stderr, "  {}\n", escape::terminal(line));
   return error.code == ErrorCode::kFull || error.code == ErrorCode::kInputOutput ? kOwnFailure : kUsageError;
 }
 

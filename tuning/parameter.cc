@@ -128,12 +128,9 @@ Result<ParameterRange> range(ParameterRange range, const std::string& first, con
   const std::optional<Amount> low = read_amount(first, decimals);
   const std::optional<Amount> high = read_amount(last, decimals);
   const std::string& key = range.parameter.key;
-  if (!low)
-    return refused(
-        fmt::format("{}: '{}' is not a number or a quantity, such as 10, 5s or 1MB", key, escape::excerpt(first)));
-  if (!high)
-    return refused(
-        fmt::format("{}: '{}' is not a number or a quantity, such as 10, 5s or 1MB", key, escape::excerpt(last)));
+  if (!low || !high)
+    return refused(fmt::format("{}: '{}' is not a number or a quantity, such as 10, 5s or 1MB", key,
+                               escape::excerpt(low ? last : first)));
   if (low->unit != high->unit)
     return refused(fmt::format("{}: '{}' and '{}' have incompatible units", key, first, last));
   if (!(low->value < high->value))

@@ -8,6 +8,7 @@
 #include <map>
 
 #include "env/escape.h"
+#include "env/text.h"
 #include "scenarios/text/without_effect.h"
 #include "systems/advice/settings.h"
 #include "systems/barrier/text/lints.h"
@@ -54,12 +55,7 @@ std::vector<std::string> engine_lines(const std::vector<std::string>& choice) {
   std::map<std::string, std::string> sorted;
   for (const std::string& setting : choice) sorted.insert(key_and_value(setting));
   for (const auto& [key, value] : sorted) {
-    std::vector<std::string> parts;
-    for (size_t begin = 0; begin <= key.size();) {
-      const size_t dot = std::min(key.find('.', begin), key.size());
-      parts.push_back(key.substr(begin, dot - begin));
-      begin = dot + 1;
-    }
+    const std::vector<std::string> parts = words_of(key, ".");
     size_t depth = 0;
     while (depth + 1 < parts.size() && depth < open.size() && open[depth] == parts[depth]) ++depth;
     open.assign(parts.begin(), parts.end() - 1);

@@ -58,8 +58,7 @@ std::string usual_intervals(const scenarios::Scenario& scenario, const Measured&
   const auto distance = [optimum](Duration interval) {
     return std::abs(std::log(static_cast<double>(interval.ns) / 1e9 / std::max(optimum, 1e-3)));
   };
-  const auto nearest = std::min_element(std::begin(kUsual), std::end(kUsual),
-                                        [&](Duration a, Duration b) { return distance(a) < distance(b); });
+  const auto nearest = std::ranges::min_element(kUsual, {}, distance);
   const auto place = static_cast<size_t>(nearest - std::begin(kUsual));
   std::vector<Duration> intervals(kUsual + place - std::min(place, kShorter),
                                   kUsual + std::min(place + kLonger + 1, std::size(kUsual)));

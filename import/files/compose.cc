@@ -2,8 +2,8 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "env/text.h"
 #include "import/files/pods.h"
-#include "import/text.h"
 
 namespace wavetank::imports {
 namespace {
@@ -33,7 +33,7 @@ void read_service_variables(const Resource& file, const Node& service, const Pro
     add(entry.key, entry.value.kind == Node::Kind::kNull ? std::nullopt : std::optional(entry.value.text), entry.line);
   for (const Node& item : environment.items) {
     const size_t equals = item.text.find('=');
-    add(trimmed(item.text.substr(0, equals)),
+    add(stripped(item.text.substr(0, equals)),
         equals == std::string::npos ? std::nullopt : std::optional(item.text.substr(equals + 1)), item.line);
   }
 }

@@ -5,8 +5,8 @@
 #include <algorithm>
 
 #include "env/escape.h"
+#include "env/text.h"
 #include "import/files/pods.h"
-#include "import/text.h"
 
 namespace wavetank::imports {
 namespace {

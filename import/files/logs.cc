@@ -2,8 +2,8 @@
 #include <algorithm>
 #include <cctype>
 
+#include "env/text.h"
 #include "import/files/syntax.h"
-#include "import/text.h"
 
 namespace wavetank::imports {
 namespace {

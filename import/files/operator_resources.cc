@@ -1,9 +1,9 @@
 // The resources of Flink's and Spark's Kubernetes operators, as the options that the operators derive from them.
 #include <span>
 
+#include "env/text.h"
 #include "import/files/pods.h"
 #include "import/remaining.h"
-#include "import/text.h"
 
 namespace wavetank::imports {
 namespace {

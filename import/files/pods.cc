@@ -10,7 +10,7 @@
 #include <set>
 
 #include "env/escape.h"
-#include "import/text.h"
+#include "env/text.h"
 
 namespace wavetank::imports {
 namespace {

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "import/text.h"
+#include "env/text.h"
 
 namespace wavetank::imports {
 
@@ -24,7 +24,7 @@ void Resource::copy(const scenarios::Node& node, const std::string& path, const 
 }
 
 bool is_manifest(const TextFile& file) {
-  if (trimmed(file.text).starts_with('{')) return mentions(file.text, "apiVersion") && mentions(file.text, "kind");
+  if (stripped(file.text).starts_with('{')) return mentions(file.text, "apiVersion") && mentions(file.text, "kind");
   const auto has_key = [&](const std::string& key) {
     return std::ranges::any_of(lines_of(file.text), [&](const std::string& line) {
       return replaced(replaced(line, " ", ""), "\"", "").starts_with(key + ":");

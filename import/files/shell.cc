@@ -5,7 +5,7 @@
 #include <optional>
 #include <utility>
 
-#include "import/text.h"
+#include "env/text.h"
 
 namespace wavetank::imports {
 namespace {

@@ -1,9 +1,9 @@
 // The brokers and topics that Strimzi's resources describe.
 #include <cstdlib>
 
+#include "env/text.h"
 #include "import/files/topics.h"
 #include "import/remaining.h"
-#include "import/text.h"
 
 namespace wavetank::imports {
 namespace {

@@ -10,8 +10,8 @@
 
 #include "env/escape.h"
 #include "env/limits.h"
+#include "env/text.h"
 #include "import/flink/secrets.h"
-#include "import/text.h"
 #include "io/inputs.h"
 
 namespace wavetank::imports {
@@ -73,7 +73,7 @@ std::vector<TextFile> split_documents(const TextFile& file, std::string_view sep
   int number = file.lines_before;
   for (const std::string& line : lines_of(file.text)) {
     ++number;
-    if (!line.starts_with(separator) || trimmed(line.substr(0, line.find(" #"))) != separator)
+    if (!line.starts_with(separator) || stripped(line.substr(0, line.find(" #"))) != separator)
       parts.back().text.append(line.starts_with("%YAML") ? "" : line).append("\n");
     else if (parts.back().text.empty())
       parts.back().lines_before = number;
@@ -87,18 +87,18 @@ std::vector<Property> parse_java_properties(const TextFile& file) {
   std::vector<Property> properties;
   const std::vector<std::string> lines = lines_of(file.text);
   for (size_t i = 0; i < lines.size(); ++i) {
-    std::string line = trimmed(lines[i]);
+    std::string line = stripped(lines[i]);
     if (line.empty() || line.front() == '#' || line.front() == '!') continue;
     const int first = static_cast<int>(i) + 1;
     while (is_continued(lines[i]) && i + 1 < lines.size()) {
       line.pop_back();
-      line += trimmed(lines[++i]);
+      line += stripped(lines[++i]);
     }
     size_t end = 0;
     while (end < line.size() && !mentions("=: \t\f", line.substr(end, 1))) end += line[end] == '\\' ? 2 : 1;
-    std::string value = trimmed(line.substr(std::min(end, line.size())));
+    std::string value = stripped(line.substr(std::min(end, line.size())));
     if (value.starts_with('=') || value.starts_with(':')) value.erase(0, 1);
-    properties.push_back({unescaped(line.substr(0, end)), trimmed(unescaped(value)), file.place(first)});
+    properties.push_back({unescaped(line.substr(0, end)), stripped(unescaped(value)), file.place(first)});
   }
   return properties;
 }
@@ -107,7 +107,7 @@ bool is_yaml(const TextFile& file) {
   if (file.base.ends_with(".properties")) return false;
   // In YAML, a key without a value is followed by an indented line, and no key ends with `=`.
   for (const std::string& line : lines_of(file.text)) {
-    const std::string text = trimmed(line.substr(0, line.find('#')));
+    const std::string text = stripped(line.substr(0, line.find('#')));
     if (text.find('=') < text.find(':')) return false;
     if (text.ends_with(':') || text == "---" || text.starts_with('{') || mentions(text, ": {") ||
         mentions(text, ": \""))

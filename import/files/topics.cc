@@ -8,8 +8,8 @@
 #include <cstdint>
 #include <utility>
 
+#include "env/text.h"
 #include "import/remaining.h"
-#include "import/text.h"
 
 namespace wavetank::imports {
 namespace {
@@ -106,7 +106,7 @@ bool choose_topic(const KafkaTopics& topics, const std::string& topic, const std
   if (const std::optional<Property> retention = fields.find({"retention.ms"});
       retention && keys::parse_real_duration(retention->value).value_or(60_min) < 60_min)
     choices.unresolved(retention->key, retention->place + ": an outage can outlast it; see engine.retention; it is " +
-                                           trimmed(retention->value));
+                                           stripped(retention->value));
   read("cluster.replicas", "ReplicationFactor");
   read("cluster.min_in_sync", "min.insync.replicas");
   const uint32_t replicas = choices.value_of("cluster.replicas", 1u);

@@ -69,9 +69,7 @@ bool is_source_meter(std::string_view metric) {
 
 bool says_checkpointing_is_off(const Json& response) {
   return std::ranges::any_of(response["errors"].items(), [](const Json& error) {
-    const std::string text = error.text();
-    return text.find("Checkpointing is not enabled") != std::string::npos ||
-           text.find("Checkpointing has not been enabled") != std::string::npos;
+    return mentions_any(error.text(), {"Checkpointing is not enabled", "Checkpointing has not been enabled"});
   });
 }
 

@@ -7,8 +7,8 @@
 #include <string_view>
 #include <vector>
 
+#include "env/text.h"
 #include "import/json.h"
-#include "import/text.h"
 #include "systems/keys/real_keys.h"
 
 namespace wavetank::imports {

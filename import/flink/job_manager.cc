@@ -3,10 +3,10 @@
 
 #include <fmt/format.h>
 
-#include <cctype>
 #include <chrono>
 #include <thread>
 
+#include "env/text.h"
 #include "import/flink/flink_job.h"
 #include "import/flink/flink_text.h"
 #include "import/flink/rest_client.h"
@@ -19,17 +19,6 @@ constexpr const char* kTaskMeters =
 constexpr auto kPoll = std::chrono::milliseconds(500);
 /// A request makes the JobManager fetch metrics in the background. This is the time allowed for that.
 constexpr auto kMetricsFetch = std::chrono::seconds(1);
-
-/// Ids and metric names come from the server and become parts of a URL.
-std::string percent_encoded(const std::string& text) {
-  std::string encoded;
-  for (const char c : text) {
-    const auto byte = static_cast<unsigned char>(c);
-    const bool plain = std::isalnum(byte) != 0 || c == '_' || c == '-' || c == '.';
-    encoded += plain ? std::string(1, c) : fmt::format("%{:02X}", byte);
-  }
-  return encoded;
-}
 
 class Collector {
  public:

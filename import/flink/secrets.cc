@@ -16,11 +16,9 @@ constexpr size_t kShortestCredential = 8;
 constexpr size_t kLongestWord = 2048;
 
 bool is_sensitive_name(std::string_view name) {
-  constexpr std::string_view kParts[] = {"passw", "pwd",     "passphrase", "secret",  "token",   "credential",
-                                         "auth",  "jaas",    "apikey",     "api-key", "api_key", "access",
-                                         "sig",   "private", "headers",    ".key",    "-key",    "user-info"};
-  const std::string lower = lower_case(name);
-  return std::ranges::any_of(kParts, [&](std::string_view part) { return lower.find(part) != std::string::npos; });
+  return mentions_any(lower_case(name),
+                      {"passw", "pwd", "passphrase", "secret", "token", "credential", "auth", "jaas", "apikey",
+                       "api-key", "api_key", "access", "sig", "private", "headers", ".key", "-key", "user-info"});
 }
 
 /// Removes `user:password` before an `@`, with or without a scheme.

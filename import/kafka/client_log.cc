@@ -1,6 +1,6 @@
 // Each client logs "ConsumerConfig values:", and then an indented line "NAME = VALUE" for each setting.
+#include "env/text.h"
 #include "import/kafka/clients.h"
-#include "import/text.h"
 
 namespace wavetank::imports {
 namespace {
@@ -26,7 +26,7 @@ void read_logged_clients(const TextFile& log, std::vector<LoggedClient>& clients
     const std::vector<std::string> words = words_of(line);
     in_block = in_block && (words.empty() || (words.size() > 1 && words[1] == "="));
     if (!in_block || words.size() < 3 || words[2] == "null") continue;
-    std::string value = replaced(trimmed(line.substr(line.find('=') + 1)), "class ", "");
+    std::string value = replaced(stripped(line.substr(line.find('=') + 1)), "class ", "");
     if (value.starts_with('[') && value.ends_with(']')) value = value.substr(1, value.size() - 2);
     if (is_among(words[0], "application.id group.id replication.factor") ||
         keys::find_real("kafka-streams", words[0]) != nullptr ||

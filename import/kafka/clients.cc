@@ -8,8 +8,8 @@
 #include <set>
 
 #include "env/escape.h"
+#include "env/text.h"
 #include "import/kafka/jvm.h"
-#include "import/text.h"
 
 namespace wavetank::imports {
 namespace {
@@ -187,7 +187,7 @@ Properties selected_input(const std::map<std::string, Properties>& inputs, const
 }
 
 bool is_switched_on(const Property& property) {
-  return is_among(lower_case(trimmed(property.value)), "true yes y on 1");
+  return is_among(lower_case(stripped(property.value)), "true yes y on 1");
 }
 
 Property ack_after_all_writes(const std::vector<Property>& outputs) {

@@ -5,8 +5,8 @@
 
 #include <algorithm>
 
+#include "env/text.h"
 #include "import/remaining.h"
-#include "import/text.h"
 
 namespace wavetank::imports {
 namespace {

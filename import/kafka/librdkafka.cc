@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "env/text.h"
 #include "import/kafka/clients.h"
-#include "import/text.h"
 
 namespace wavetank::imports {
 namespace {
@@ -31,11 +31,11 @@ constexpr std::pair<const char*, const char*> kJavaResets[] = {
     {"beginning", "earliest"}, {"end", "latest"}, {"error", "none"}};
 
 bool shows_librdkafka(const std::string& name, const Property& property) {
-  const std::string value = lower_case(trimmed(property.value));
+  const std::string value = lower_case(stripped(property.value));
   if (name == "auto.offset.reset") return is_among(value, "smallest largest beginning end error");
   if (name == "delivery.timeout.ms") return value == "0";
   if (name == "partition.assignment.strategy")
-    return is_among(trimmed(value.substr(0, value.find(','))), "range roundrobin cooperative-sticky");
+    return is_among(stripped(value.substr(0, value.find(','))), "range roundrobin cooperative-sticky");
   return std::ranges::any_of(words_of(kLibrdkafkaPrefixes),
                              [&](const std::string& each) { return name.starts_with(each); });
 }
@@ -57,11 +57,11 @@ void translate_to_java(Properties& client, Choices& choices) {
     client.erase(own);
   }
   for (const auto& [name, unlimited] : {std::pair("delivery.timeout.ms", "0"), std::pair("metadata.max.age.ms", "-1")})
-    if (const std::optional<Property> limit = client.find({name}); limit && trimmed(limit->value) == unlimited)
+    if (const std::optional<Property> limit = client.find({name}); limit && stripped(limit->value) == unlimited)
       client.set(name, {limit->key + ", which sets no limit", "365d", limit->place, "", limit->assumed});
   if (std::optional<Property> reset = client.find({"auto.offset.reset"})) {
     for (const auto& [own, java] : kJavaResets)
-      if (lower_case(trimmed(reset->value)) == own) reset->value = java;
+      if (lower_case(stripped(reset->value)) == own) reset->value = java;
     client.set("auto.offset.reset", *reset);
   }
 }

@@ -7,9 +7,9 @@
 #include <set>
 
 #include "env/escape.h"
+#include "env/text.h"
 #include "import/kafka/clients.h"
 #include "import/kafka/jvm.h"
-#include "import/text.h"
 
 namespace wavetank::imports {
 namespace {

@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
+#include "env/text.h"
 #include "import/kafka/spring_environment.h"
-#include "import/text.h"
 
 namespace wavetank::imports {
 namespace {
@@ -50,7 +50,7 @@ class SpringClients {
   void copy(const std::string& key, const std::string& name, Properties& to) {
     std::optional<Property> property = environment_.take(key);
     if (!property) return;
-    if (const std::string word = lower_case(trimmed(property->value)); name == "enable.auto.commit")
+    if (const std::string word = lower_case(stripped(property->value)); name == "enable.auto.commit")
       property->value = is_among(word, "yes on 1") ? "true" : is_among(word, "no off 0") ? "false" : word;
     to.set(name, *property);
   }

@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <span>
 
-#include "import/text.h"
+#include "env/text.h"
 
 namespace wavetank::imports {
 namespace {
@@ -95,7 +95,7 @@ Property SpringEnvironment::with_values(const Property& property) {
 std::optional<Property> SpringEnvironment::take(const std::string& name) {
   std::optional<Property> property = find(parts_of_name(name));
   if (property) property = with_values(*property);
-  return property && trimmed(property->value).empty() && property->unknown.empty() ? std::nullopt : property;
+  return property && stripped(property->value).empty() && property->unknown.empty() ? std::nullopt : property;
 }
 
 std::optional<Property> SpringEnvironment::take_list(const std::string& name, bool all) {

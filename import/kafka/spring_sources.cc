@@ -6,9 +6,9 @@
 #include <tuple>
 
 #include "env/escape.h"
+#include "env/text.h"
 #include "import/kafka/jvm.h"
 #include "import/kafka/spring_environment.h"
-#include "import/text.h"
 
 namespace wavetank::imports {
 namespace {
@@ -18,7 +18,7 @@ constexpr size_t kMostSpringDocuments = 200;
 
 /// "prod & (eu | !us)". A comma separates alternatives.
 bool matches_profiles(const std::string& expression, const Profiles& active, int depth = 0) {
-  const std::string text = trimmed(expression);
+  const std::string text = stripped(expression);
   for (const char sign : {',', '|', '&'}) {
     int open = 0;
     for (size_t i = 0; i < text.size() && depth < 100; ++i) {
@@ -256,7 +256,7 @@ class SpringApplication {
 }  // namespace
 
 bool is_actuator_response(const TextFile& file) {
-  return trimmed(file.text).starts_with('{') &&
+  return stripped(file.text).starts_with('{') &&
          (mentions(file.text, "\"propertySources\"") || mentions(file.text, "\"contexts\""));
 }
 

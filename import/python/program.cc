@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "env/limits.h"
-#include "import/text.h"
+#include "env/text.h"
 
 namespace wavetank::imports {
 namespace {

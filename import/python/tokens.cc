@@ -5,7 +5,7 @@
 #include <cctype>
 
 #include "env/limits.h"
-#include "import/text.h"
+#include "env/text.h"
 
 namespace wavetank::imports {
 namespace {

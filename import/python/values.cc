@@ -8,7 +8,7 @@
 #include <cstdlib>
 
 #include "env/limits.h"
-#include "import/text.h"
+#include "env/text.h"
 
 namespace wavetank::imports {
 namespace {

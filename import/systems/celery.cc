@@ -4,11 +4,11 @@
 #include <algorithm>
 #include <cmath>
 
+#include "env/text.h"
 #include "import/importer.h"
 #include "import/remaining.h"
 #include "import/rounding.h"
 #include "import/systems/celery_settings.h"
-#include "import/text.h"
 
 namespace wavetank::imports {
 namespace {

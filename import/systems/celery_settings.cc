@@ -7,9 +7,9 @@
 #include <algorithm>
 
 #include "env/escape.h"
+#include "env/text.h"
 #include "import/python/program.h"
 #include "import/remaining.h"
-#include "import/text.h"
 
 namespace wavetank::imports {
 namespace {
@@ -148,13 +148,13 @@ Result<PythonValue> inspected_settings(const TextFile& file) {
       for (const scenarios::Node::Entry& worker : root->entries) add_worker(worker.value, object);
   }
   if (std::ranges::count(file.text, '{') != std::ranges::count(file.text, '}') &&
-      !trimmed(file.text).ends_with("online."))
+      !stripped(file.text).ends_with("online."))
     return file.error(0, "the output is incomplete");
   return common_properties(workers, "differs between the workers", true).all();
 }
 
 bool is_inspection(const TextFile& file) {
-  return trimmed(file.text).starts_with('{') || mentions("\n" + file.text, "\n->");
+  return stripped(file.text).starts_with('{') || mentions("\n" + file.text, "\n->");
 }
 
 /// The name of the module or class that the application, the pods or the user select; "" if nothing does.

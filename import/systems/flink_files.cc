@@ -6,12 +6,12 @@
 
 #include <algorithm>
 
+#include "env/text.h"
 #include "import/flink/choice.h"
 #include "import/flink/secrets.h"
 #include "import/remaining.h"
 #include "import/systems/sql_plan.h"
 #include "import/systems/sql_script.h"
-#include "import/text.h"
 
 namespace wavetank::imports {
 namespace {
@@ -24,14 +24,14 @@ std::vector<Property> parse_flat_options(const TextFile& file) {
   size_t parent = std::string::npos;  // the indentation of a previous line without a value
   for (const std::string& whole : lines_of(file.text)) {
     ++number;
-    const std::string line = trimmed(whole.substr(0, whole.find('#')));
+    const std::string line = stripped(whole.substr(0, whole.find('#')));
     if (line.empty()) continue;
     const size_t indentation = whole.find_first_not_of(" \t");
     const size_t colon = line.find(": ");
     if (indentation > parent || (colon == std::string::npos && !line.ends_with(':'))) return {};
     parent = colon == std::string::npos ? indentation : std::string::npos;
     if (colon != std::string::npos)
-      all.push_back({trimmed(line.substr(0, colon)), trimmed(line.substr(colon + 2)), file.place(number)});
+      all.push_back({stripped(line.substr(0, colon)), stripped(line.substr(colon + 2)), file.place(number)});
   }
   return all;
 }

@@ -3,10 +3,10 @@
 
 #include <algorithm>
 
+#include "env/text.h"
 #include "import/kafka/clients.h"
 #include "import/kafka/librdkafka.h"
 #include "import/systems/topology.h"
-#include "import/text.h"
 
 namespace wavetank::imports {
 namespace {

@@ -6,10 +6,10 @@
 #include <cmath>
 
 #include "env/escape.h"
+#include "env/text.h"
 #include "import/importer.h"
 #include "import/remaining.h"
 #include "import/rounding.h"
-#include "import/text.h"
 
 namespace wavetank::imports {
 namespace {

@@ -73,7 +73,7 @@ class PlanMapper {
                                                     : apply(line, inputs);
     const bool lacks_side = line.type.ends_with("Join") && line.type != "LookupJoin" && inputs.size() < 2;
     if (stream.ends.empty() || lacks_side ||
-        !trimmed(replaced(line.text, "|", "")).ends_with(mentions(line.text, "(") ? ")" : ""))
+        !stripped(replaced(line.text, "|", "")).ends_with(mentions(line.text, "(") ? ")" : ""))
       return file_.error(line.number,
                          "this operator is cut off or lacks an input; save the whole plan, with its indentation and "
                          "without wrapping lines");

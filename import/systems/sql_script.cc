@@ -3,8 +3,8 @@
 
 #include <utility>
 
+#include "env/text.h"
 #include "import/job_draft.h"
-#include "import/text.h"
 
 namespace wavetank::imports {
 namespace {
@@ -49,7 +49,7 @@ std::string table_after(const std::string& statement, std::string_view first, st
 void read_table_options(const std::string& statement, const std::string& place, Properties& options) {
   const std::vector<std::string> parts = words_of(replaced(statement, "''", "' '"), "'");
   for (size_t i = 0; i + 2 < parts.size(); ++i)
-    if (trimmed(parts[i + 1]) == "=")
+    if (stripped(parts[i + 1]) == "=")
       options.add(resolved({parts[i], parts[i + 2], place}, Properties(), Properties()));
 }
 
@@ -59,17 +59,17 @@ Properties session_options(const TextFile& script) {
   Properties session;
   std::vector<Properties> jobs;
   for (const auto& [text, line] : sql_statements(script)) {
-    const std::string statement = trimmed(replaced(replaced(replaced(text, "'", ""), "\n", " "), "\t", " "));
+    const std::string statement = stripped(replaced(replaced(replaced(text, "'", ""), "\n", " "), "\t", " "));
     const std::string verb = lower_case(statement.substr(0, statement.find(' ')));
     const size_t equals = statement.find('=');
     if (verb == "set" && equals != std::string::npos)
       session.add(resolved(
-          {trimmed(statement.substr(3, equals - 3)), trimmed(statement.substr(equals + 1)), script.place(line)},
+          {stripped(statement.substr(3, equals - 3)), stripped(statement.substr(equals + 1)), script.place(line)},
           Properties(), Properties()));
     else if (verb == "reset" && statement.size() == verb.size())
       session = {};
     else if (verb == "reset")
-      session.erase(trimmed(statement.substr(verb.size())));
+      session.erase(stripped(statement.substr(verb.size())));
     else if (!table_after(statement, "insert", "into overwrite").empty())
       jobs.push_back(session);
   }

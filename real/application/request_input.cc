@@ -5,9 +5,9 @@
 
 #include <algorithm>
 #include <boost/algorithm/string/predicate.hpp>
-#include <cctype>
 
 #include "env/escape.h"
+#include "env/text.h"
 #include "real/application/fields.h"
 #include "real/world/abandon.h"
 
@@ -48,11 +48,7 @@ std::string target_for(std::string target, const std::string& value) {
     const std::string name = target.substr(open + 1, close - open - 1);
     if (!fields.contains(name))
       abandon(fmt::format("`http` needs the field '{}', which the record {} lacks", name, escape::excerpt(value, 200)));
-    std::string encoded;
-    for (const unsigned char c : fields.at(name).text)
-      encoded += std::isalnum(c) != 0 || c == '-' || c == '.' || c == '_' ? std::string(1, static_cast<char>(c))
-                                                                          : fmt::format("%{:02X}", c);
-    target.replace(open, close + 1 - open, encoded);
+    target.replace(open, close + 1 - open, percent_encoded(fields.at(name).text));
   }
   return target;
 }

@@ -7,6 +7,7 @@
 #include <array>
 #include <iterator>
 
+#include "env/text.h"
 #include "oracle/events/text.h"
 
 namespace wavetank::real {
@@ -48,11 +49,7 @@ bool is_listed(const std::string& column, const std::vector<std::string>& names)
   return std::ranges::any_of(names, [&](const std::string& name) { return is_within(column, column_of(name)); });
 }
 
-std::string header_field(const std::string& name) {
-  std::string field = kHeaderPrefix;
-  std::ranges::transform(name, std::back_inserter(field), event_files::lower_case);
-  return field;
-}
+std::string header_field(const std::string& name) { return kHeaderPrefix + lower_case(name); }
 
 ResultReader::ResultReader(const ReferenceRuns& runs, const OutputSpec& spec)
     : decoder_({&runs.first, &runs.second}, runs.header), kind_(runs.first.kind) {

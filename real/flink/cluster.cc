@@ -8,6 +8,7 @@
 #include <filesystem>
 #include <sstream>
 
+#include "env/text.h"
 #include "io/output_file.h"
 #include "real/flink/installation.h"
 #include "real/flink/settings.h"
@@ -166,10 +167,7 @@ std::unique_ptr<Output> flink_control(Site& site, const FlinkSpec& spec) {
 }
 
 std::vector<std::string> flink_properties_in(const std::string& trouble) {
-  std::vector<std::string> properties;
-  std::istringstream words(trouble.starts_with(kCodeOverrides) ? trouble.substr(kCodeOverrides.size()) : "");
-  for (std::string word; words >> word;) properties.push_back(word);
-  return properties;
+  return words_of(trouble.starts_with(kCodeOverrides) ? trouble.substr(kCodeOverrides.size()) : "");
 }
 
 }  // namespace wavetank::real

@@ -13,9 +13,9 @@
 #include <algorithm>
 #include <array>
 #include <cstdio>
-#include <iterator>
-#include <sstream>
 #include <tuple>
+
+#include "env/text.h"
 
 namespace wavetank::real {
 namespace {
@@ -58,10 +58,8 @@ std::string tcp_sockets() {
 std::vector<std::string> sockets_with_port(uint16_t port) {
   constexpr size_t kInodeColumn = 9;
   std::vector<std::string> inodes;
-  std::istringstream lines(tcp_sockets());
-  for (std::string line; std::getline(lines, line);) {
-    std::istringstream words(line);
-    const std::vector<std::string> columns{std::istream_iterator<std::string>(words), {}};
+  for (const std::string& line : lines_of(tcp_sockets())) {
+    const std::vector<std::string> columns = words_of(line);
     if (columns.size() > kInodeColumn && columns[1].ends_with(fmt::format(":{:04X}", port)))
       inodes.push_back(columns[kInodeColumn]);
   }
@@ -208,15 +206,12 @@ std::set<uint16_t> HostNetwork::listening_ports(NodeId node) const {
   within(node, [&] { sockets = tcp_sockets(); });
   const std::string own = fmt::format("{:08X}", ::inet_addr(address_of(node).c_str()));
   std::set<uint16_t> ports;
-  std::istringstream lines(sockets);
-  for (std::string line; std::getline(lines, line);) {
-    std::string number;
-    std::string local;
-    std::string peer;
-    std::string state;
-    std::istringstream(line) >> number >> local >> peer >> state;
+  for (const std::string& line : lines_of(sockets)) {
+    const std::vector<std::string> columns = words_of(line);  // number, local address, peer, state
+    if (columns.size() < 4 || columns[3] != "0A") continue;
+    const std::string& local = columns[1];
     const std::string address = local.substr(0, local.find(':'));
-    if (state == "0A" && (address.ends_with(own) || address.find_first_not_of('0') == std::string::npos))
+    if (address.ends_with(own) || address.find_first_not_of('0') == std::string::npos)
       ports.insert(static_cast<uint16_t>(std::stoul(local.substr(address.size() + 1), nullptr, 16)));
   }
   return ports;

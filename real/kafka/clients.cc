@@ -6,11 +6,11 @@
 
 #include <algorithm>
 #include <array>
-#include <cctype>
 #include <memory>
 #include <span>
 #include <tuple>
 
+#include "env/text.h"
 #include "real/host/sandbox.h"
 #include "real/kafka/messages.h"
 #include "real/kafka/protocol.h"
@@ -100,8 +100,7 @@ std::vector<scenarios::ClientFact> message_headers(const rd_kafka_message_t* mes
   const void* value = nullptr;
   for (size_t size = 0;
        rd_kafka_header_get_all(headers, all.size(), &name, &value, &size) == RD_KAFKA_RESP_ERR_NO_ERROR;) {
-    all.push_back({name, value != nullptr ? std::string(static_cast<const char*>(value), size) : ""});
-    for (char& c : all.back().name) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
+    all.push_back({lower_case(name), value != nullptr ? std::string(static_cast<const char*>(value), size) : ""});
   }
   return all;
 }

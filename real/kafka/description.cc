@@ -5,15 +5,12 @@
 
 #include <algorithm>
 
+#include "env/text.h"
 #include "real/kafka/batches.h"
 #include "real/kafka/wire.h"
 
 namespace wavetank::real {
 namespace {
-
-bool is_one_of(const std::string& name, std::initializer_list<std::string_view> names) {
-  return std::ranges::find(names, name) != names.end();
-}
 
 bool is_scalar(const WireValue& value) {
   return !value.field->array && value.field->type != FieldDefinition::Type::kStruct;

@@ -7,6 +7,7 @@
 #include <deque>
 #include <initializer_list>
 
+#include "env/text.h"
 #include "real/kafka/batches.h"
 #include "real/kafka/wire.h"
 
@@ -17,12 +18,8 @@ constexpr int kApiVersionsKey = 18;
 constexpr int kLeaveGroupKey = 13;
 constexpr int kConsumerGroupHeartbeatKey = 68;
 
-bool is_among(std::string_view name, std::initializer_list<std::string_view> names) {
-  return std::ranges::find(names, name) != names.end();
-}
-
 bool is_partition_index(const FieldDefinition& field) {
-  return !field.array && is_among(field.name, {"Partition", "PartitionIndex", "Index"});
+  return !field.array && is_one_of(field.name, {"Partition", "PartitionIndex", "Index"});
 }
 
 bool describes_partition(const FieldDefinition& field) { return std::ranges::any_of(field.fields, is_partition_index); }
@@ -78,12 +75,12 @@ class BlankReply {
 
 void blank_out(WireValue& value) {
   const std::string& name = value.field->name;
-  if (is_among(name, {"BaseOffset", "LogAppendTimeMs", "LogStartOffset", "HighWatermark", "LastStableOffset", "Offset",
-                      "Timestamp", "CommittedOffset", "CommittedLeaderEpoch", "EndOffset", "LeaderId", "NodeId", "Port",
-                      "ProducerId", "ProducerEpoch", "GenerationId"}))
+  if (is_one_of(name, {"BaseOffset", "LogAppendTimeMs", "LogStartOffset", "HighWatermark", "LastStableOffset", "Offset",
+                       "Timestamp", "CommittedOffset", "CommittedLeaderEpoch", "EndOffset", "LeaderId", "NodeId",
+                       "Port", "ProducerId", "ProducerEpoch", "GenerationId"}))
     value.number = -1;
-  if (is_among(name, {"Records", "Host"})) value.bytes = {};
-  if (is_among(name, {"AbortedTransactions", "Topics"})) value.children.clear();
+  if (is_one_of(name, {"Records", "Host"})) value.bytes = {};
+  if (is_one_of(name, {"AbortedTransactions", "Topics"})) value.children.clear();
 }
 
 /// Returns whether some struct has taken the error.
@@ -139,13 +136,12 @@ bool can_answer(const faults::KafkaError& error, const Exchange& request) {
 }
 
 bool reaches_broker(const faults::KafkaError& error) {
-  return error.acted || is_among(error.request, {"Fetch", "ListOffsets", "OffsetFetch", "OffsetForLeaderEpoch",
-                                                 "Metadata", "FindCoordinator"});
+  return error.acted || is_one_of(error.request, {"Fetch", "ListOffsets", "OffsetFetch", "OffsetForLeaderEpoch",
+                                                  "Metadata", "FindCoordinator"});
 }
 
 Duration time_until(const faults::KafkaError& error, const Exchange& request) {
-  if (error.name != "REQUEST_TIMED_OUT") return {};
-  return 1_ms * std::clamp<int64_t>(std::strtoll(request.field("TimeoutMs").c_str(), nullptr, 10), 0, INT32_MAX);
+  return error.name == "REQUEST_TIMED_OUT" ? request.milliseconds("TimeoutMs") : 0_s;
 }
 
 std::optional<std::string> error_reply(const Definitions& definitions, const Exchange& request,
@@ -175,7 +171,7 @@ std::string substitute_request(const Definitions& definitions, const Exchange& r
   const MessageDefinition* const header = definitions.named("RequestHeader");
   const MessageDefinition* const message = definitions.named("ProduceRequest");
   const bool after_verification = request.api == "Produce" && !request.transaction.empty() &&
-                                  is_among(error.name, {"NOT_ENOUGH_REPLICAS", "CONCURRENT_TRANSACTIONS"});
+                                  is_one_of(error.name, {"NOT_ENOUGH_REPLICAS", "CONCURRENT_TRANSACTIONS"});
   std::string_view rest = std::string_view(frame).substr(4);
   if (after_verification && header != nullptr && message != nullptr &&
       decode_message(*header, message->flexible.contains(request.version) ? 2 : 1, rest))

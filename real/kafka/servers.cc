@@ -10,6 +10,7 @@
 #include <filesystem>
 
 #include "env/escape.h"
+#include "env/text.h"
 #include "io/output_file.h"
 #include "wavetank/hash.h"
 
@@ -48,8 +49,7 @@ std::string class_option(const KafkaInstallation& kafka, const NodePlace& node, 
 }
 
 bool changes_formatting(const std::string& properties) {
-  return std::ranges::any_of(std::array{"unstable.", "metadata.log.dir", "inter.broker.protocol"},
-                             [&](const char* key) { return properties.find(key) != std::string::npos; });
+  return mentions_any(properties, {"unstable.", "metadata.log.dir", "inter.broker.protocol"});
 }
 
 std::string class_path(const KafkaInstallation& kafka) {

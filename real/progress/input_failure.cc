@@ -4,7 +4,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cctype>
+
+#include "env/text.h"
 
 namespace wavetank::real {
 namespace {
@@ -17,10 +18,7 @@ constexpr uint64_t kFloodLinesPerInput = 50;
 }  // namespace
 
 bool reports_error(std::string_view line) {
-  std::string lower(line);
-  for (char& c : lower) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
-  constexpr std::string_view kWords[] = {"exception", "error", "traceback", "panic"};
-  return std::ranges::any_of(kWords, [&](std::string_view word) { return lower.find(word) != std::string::npos; });
+  return mentions_any(lower_case(line), {"exception", "error", "traceback", "panic"});
 }
 
 void InputFailure::note_line(NodeId node, std::string_view line) {

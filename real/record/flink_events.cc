@@ -12,6 +12,7 @@
 
 #include "env/counted.h"
 #include "env/escape.h"
+#include "env/text.h"
 
 namespace wavetank::real {
 namespace {
@@ -19,7 +20,6 @@ namespace {
 constexpr size_t kLongestFlinkDetail = 200;
 constexpr std::string_view kRootCause = "; caused by ";
 
-bool mentions(std::string_view text, std::string_view part) { return text.find(part) != std::string_view::npos; }
 std::string_view up_to(std::string_view text, std::string_view end) { return text.substr(0, text.find(end)); }
 /// "" if `text` lacks `start`.
 std::string_view following(std::string_view text, std::string_view start) {
@@ -125,7 +125,7 @@ std::string FlinkLog::read(std::string_view line, bool job_manager, std::vector<
   if (const std::string_view late = following(line, "WAVETANK late "); !late.empty())
     return flink_text("window.late", number_after(late, ""), following(late, " "));
   const std::string_view head = up_to(line, " - ");
-  if (mentions(head, "INFO ") || mentions(head, "WARN ") || mentions(head, "ERROR ") || mentions(head, "DEBUG ")) {
+  if (mentions_any(head, {"INFO ", "WARN ", "ERROR ", "DEBUG "})) {
     const std::string_view message = following(line, " - ");
     std::string text = job_manager ? checkpoint_event(message) : task_manager_event(message);
     if (text.empty() && job_manager) text = job_event(message);

@@ -9,6 +9,7 @@
 #include <set>
 
 #include "env/escape.h"
+#include "env/text.h"
 #include "scenarios/text/reader.h"
 #include "scenarios/text/real_section.h"
 #include "scenarios/text/secret_values.h"
@@ -26,16 +27,10 @@ bool is_letter_or_digit(char c) { return std::isalnum(static_cast<unsigned char>
 
 std::set<std::string> spellings_of_secret(const std::string& text) {
   const std::string json = escape::json(text);
-  std::string url;
-  for (const char c : text)
-    url += is_letter_or_digit(c) || std::string_view("-._~").find(c) != std::string_view::npos
-               ? std::string(1, c)
-               : fmt::format("%{:02X}", static_cast<uint8_t>(c));
+  const std::string url = percent_encoded(text, "-._~");
   std::set<std::string> spellings{text, json.substr(1, json.size() - 2), url, verify::percent_decoded(text)};
-  for (size_t begin = 0, end = 0; begin < text.size(); begin = end + 1) {
-    end = std::min(text.find_first_of("\r\n\t", begin), text.size());
-    if (end - begin >= kDistinctiveLength) spellings.insert(text.substr(begin, end - begin));
-  }
+  for (const std::string& part : words_of(text, "\r\n\t"))
+    if (part.size() >= kDistinctiveLength) spellings.insert(part);
   return spellings;
 }
 

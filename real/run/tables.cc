@@ -3,8 +3,8 @@
 
 #include <algorithm>
 #include <array>
-#include <sstream>
 
+#include "env/text.h"
 #include "verify/sources/database.h"
 
 namespace wavetank::real {
@@ -30,13 +30,6 @@ Result<std::string> query_text(const std::string& location, const std::string& q
   }
 }
 
-std::vector<std::string> lines_in(const std::string& text) {
-  std::vector<std::string> lines;
-  std::istringstream stream(text);
-  for (std::string line; std::getline(stream, line);) lines.push_back(std::move(line));
-  return lines;
-}
-
 }  // namespace
 
 RowReader blocking_reader(Site& site, std::function<TableRows()> read) {
@@ -49,7 +42,7 @@ RowReader blocking_reader(Site& site, std::function<TableRows()> read) {
 RowReader query_reader(Site& site, const std::string& location, const std::string& query) {
   const std::string full =
       verify::is_postgres_address(location) ? location : (site.shared_folder() / location).string();
-  return blocking_reader(site, [full, query] { return query_text(full, query).map(lines_in); });
+  return blocking_reader(site, [full, query] { return query_text(full, query).map(lines_of); });
 }
 
 void PolledRows::start_reading() {

@@ -11,6 +11,7 @@
 #include <set>
 #include <sstream>
 
+#include "env/text.h"
 #include "io/output_file.h"
 #include "io/programs.h"
 #include "real/application/spec.h"
@@ -64,10 +65,7 @@ class CodeHash {
   /// What the words of a command name, and the code that a script among them names.
   void add_named(std::string text, const std::filesystem::path& folder, bool in_script = false) {
     std::erase_if(text, [](char c) { return c == '"' || c == '\''; });
-    std::ranges::replace_if(
-        text, [](char c) { return c == ':' || c == '=' || c == '@' || c == ';'; }, ' ');
-    std::istringstream words(text);
-    for (std::string word; words >> word;) {
+    for (std::string& word : words_of(text, ":=@; \t\n\v\f\r")) {
       // Scripts mostly reach their files through a variable that holds their own folder.
       if (in_script && word.starts_with('$')) word.erase(0, word.find('/') + 1);
       const std::filesystem::path path = folder / word;
@@ -108,9 +106,7 @@ std::vector<std::filesystem::path> paths_in_variable(const Command& command, con
   for (const std::string& each : command.env)
     if (each.starts_with(name + "=")) text += ":" + each.substr(name.size() + 1);
   std::vector<std::filesystem::path> paths;
-  std::istringstream parts(text);
-  for (std::string part; std::getline(parts, part, ':');)
-    if (!part.empty()) paths.push_back(std::filesystem::path(command.directory) / part);
+  for (const std::string& part : words_of(text, ":")) paths.push_back(std::filesystem::path(command.directory) / part);
   return paths;
 }
 

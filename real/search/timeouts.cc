@@ -5,11 +5,10 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <cctype>
 #include <cstdlib>
 #include <filesystem>
-#include <sstream>
 
+#include "env/text.h"
 #include "real/judge/client_facts.h"
 #include "real/measurement.h"
 #include "real/record/flow.h"
@@ -27,16 +26,14 @@ Duration timeout_in(const std::string& milliseconds) {
 /// Lets `DELIVERY_TIMEOUT_MS=5`, `--delivery-timeout-ms 5` and `"delivery.timeout.ms": 5` look alike.
 std::string without_punctuation(std::string text) {
   std::erase_if(text, [](char c) { return std::string_view("._-=:,'\" \t").find(c) != std::string_view::npos; });
-  for (char& c : text) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
-  return text;
+  return lower_case(text);
 }
 
 /// Leaves out comments, and values that are computed.
 std::vector<Duration> configured_values(const std::string& text, const std::string& setting) {
   const std::string key = without_punctuation(setting);
   std::vector<Duration> values;
-  std::istringstream lines(without_punctuation(text));
-  for (std::string line; std::getline(lines, line);) {
+  for (const std::string& line : lines_of(without_punctuation(text))) {
     const size_t found = line.find(key);
     if (found == std::string::npos || line.starts_with('#') || line.starts_with("//")) continue;
     const std::string rest = line.substr(found + key.size()) + " ";
@@ -109,8 +106,7 @@ std::vector<ClientTimeout> client_timeouts(const Record& fault_free, const std::
       const bool transaction = fact.name == "transaction.timeout.ms";
       const bool rebalance = fact.name.starts_with("rebalance timeout");
       if (!transaction && !rebalance && fact.name != "max.poll.interval.ms") continue;
-      std::istringstream values(fact.value);
-      for (std::string value; values >> value;)
+      for (const std::string& value : words_of(fact.value))
         add({transaction ? kTransaction : kPollInterval, role.role, rebalance ? "the rebalance timeout" : fact.name,
              timeout_in(value), "from the requests"});
     }

@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-#include "import/text.h"
+#include "env/text.h"
 #include "scenarios/text/fields.h"
 #include "systems/advice/setting_effects.h"
 #include "systems/built_in.h"

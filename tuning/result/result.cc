@@ -6,6 +6,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include "env/counted.h"
+
 namespace wavetank::tuning {
 
 namespace {
@@ -77,9 +79,7 @@ std::string in_words(Unit unit, const Estimate& estimate, std::string_view to) {
 
 std::string rate_in_words(double records_a_second) {
   if (records_a_second < 100) return fmt::format("{:.3g} records/s", records_a_second);
-  std::string digits = std::to_string(std::llround(records_a_second));
-  for (size_t place = digits.size(); place > 3;) digits.insert(place -= 3, ",");
-  return digits + " records/s";
+  return grouped(static_cast<uint64_t>(std::llround(records_a_second))) + " records/s";
 }
 
 bool is_too_close(const Candidate& candidate) {
@@ -88,8 +88,7 @@ bool is_too_close(const Candidate& candidate) {
 }
 
 const Metric* find_metric(const Candidate& candidate, const std::string& name) {
-  const auto found = std::find_if(candidate.metrics.begin(), candidate.metrics.end(),
-                                  [&](const Metric& metric) { return metric.name == name; });
+  const auto found = std::ranges::find(candidate.metrics, name, &Metric::name);
   return found == candidate.metrics.end() || !found->estimate.measured() ? nullptr : &*found;
 }
 

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "env/text.h"
 #include "oracle/events/columns.h"
 #include "verify/sources/descriptor.h"
 
@@ -14,25 +15,15 @@ namespace {
 using event_files::invalid;
 using event_files::plain_integer;
 
-std::vector<std::string_view> split_at_any(std::string_view text, std::string_view separators) {
-  std::vector<std::string_view> parts;
-  while (!text.empty()) {
-    const std::string_view part = text.substr(0, text.find_first_of(separators));
-    if (!part.empty()) parts.push_back(part);
-    text.remove_prefix(std::min(text.size(), part.size() + 1));
-  }
-  return parts;
-}
-
 Result<GroupOffsets> parse_offset_table(std::string_view text) {
   GroupOffsets offsets;
-  std::vector<std::string_view> header;
-  for (const std::string_view line : split_at_any(text, "\r\n")) {
-    const std::vector<std::string_view> cells = split_at_any(line, " \t");
+  std::vector<std::string> header;
+  for (const std::string& line : words_of(text, "\r\n")) {
+    const std::vector<std::string> cells = words_of(line, " \t");
     if (std::ranges::find(cells, "CURRENT-OFFSET") != cells.end()) header = cells;
     const auto cell = [&](std::string_view name) {
       const auto column = static_cast<size_t>(std::ranges::find(header, name) - header.begin());
-      return column < std::min(header.size(), cells.size()) ? cells[column] : std::string_view();
+      return column < std::min(header.size(), cells.size()) ? std::string_view(cells[column]) : std::string_view();
     };
     const std::optional<uint64_t> partition = plain_integer(cell("PARTITION"));
     const std::optional<uint64_t> offset = plain_integer(cell("CURRENT-OFFSET"));
@@ -53,13 +44,13 @@ Result<GroupOffsets> parse_group_offsets(std::string_view text) {
       "expected a list such as 0:120,1:97, or a file with the output of "
       "`kafka-consumer-groups --describe` or `rpk group describe`");
   GroupOffsets offsets;
-  for (const std::string_view item : split_at_any(text, ", \r\n")) {
-    const std::vector<std::string_view> parts = split_at_any(item, "/:");
+  for (const std::string& item : words_of(text, ", \r\n")) {
+    const std::vector<std::string> parts = words_of(item, "/:");
     if (parts.size() < 2 || parts.size() > 3) return malformed;
     const std::optional<uint64_t> partition = plain_integer(parts[parts.size() - 2]);
     const std::optional<uint64_t> offset = plain_integer(parts.back());
     if (!partition || !offset) return malformed;
-    offsets[{std::string(parts.size() == 3 ? parts.front() : ""), *partition}] = static_cast<int64_t>(*offset);
+    offsets[{parts.size() == 3 ? parts.front() : "", *partition}] = static_cast<int64_t>(*offset);
   }
   if (offsets.empty()) return malformed;
   return offsets;

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <optional>
 
+#include "env/text.h"
 #include "oracle/events/text.h"
 
 namespace wavetank::verify {
@@ -110,8 +111,7 @@ bool is_for_connecting(std::string_view name) {
 }
 
 bool is_secret(std::string_view name) {
-  constexpr std::string_view kWords[] = {"password", "secret", "username", "key.pem", "config", "token"};
-  return std::ranges::any_of(kWords, [&](std::string_view word) { return name.find(word) != std::string_view::npos; });
+  return mentions_any(name, {"password", "secret", "username", "key.pem", "config", "token"});
 }
 
 }  // namespace

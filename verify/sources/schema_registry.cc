@@ -9,6 +9,7 @@
 #include <set>
 
 #include "env/limits.h"
+#include "env/text.h"
 #include "io/client_library.h"
 #include "oracle/events/byte_stream.h"
 #include "verify/sources/deadline.h"
@@ -59,8 +60,9 @@ class RegistryClient {
     if (answer == nullptr || (*answer)["schema"].text.empty() || fetched_.size() > kMostSchemas)
       return failure(path, fmt::format("the response is not a schema (status {})", *status), "check the URL");
     for (const JsonNode& reference : (*answer)["references"]) {
-      const std::string other = fmt::format("/subjects/{}/versions/{}", path_segment(reference["subject"].text),
-                                            path_segment(reference["version"].text));
+      const std::string other =
+          fmt::format("/subjects/{}/versions/{}", percent_encoded(reference["subject"].text, "-_"),
+                      percent_encoded(reference["version"].text, "-_"));
       if (Result<void> added = fetch(other, schema); !added) return added;
     }
     schema.type = (*answer)["schemaType"].text.empty() ? "AVRO" : (*answer)["schemaType"].text;
@@ -69,15 +71,6 @@ class RegistryClient {
   }
 
  private:
-  static std::string path_segment(std::string_view text) {
-    std::string encoded;
-    for (const char c : text) {
-      const auto byte = static_cast<unsigned char>(c);
-      encoded += std::isalnum(byte) != 0 || c == '-' || c == '_' ? std::string(1, c) : fmt::format("%{:02X}", byte);
-    }
-    return encoded;
-  }
-
   template <class T>
   void set(CURLoption option, T value) const {
     curl_.easy_setopt(handle_.get(), option, value);

@@ -1,10 +1,12 @@
-// Small text functions that all readers use.
-#include "import/text.h"
+// Small text functions for code that is not on a hot path.
+#include "env/text.h"
+
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <cctype>
 
-namespace wavetank::imports {
+namespace wavetank {
 
 std::string lower_case(std::string_view text) {
   std::string lower(text);
@@ -26,6 +28,23 @@ std::string letters_of(std::string_view text) {
 
 bool is_among(std::string_view word, std::string_view words) { return std::ranges::count(words_of(words), word) != 0; }
 
+bool is_one_of(std::string_view word, std::initializer_list<std::string_view> words) {
+  return std::ranges::find(words, word) != words.end();
+}
+
+bool mentions_any(std::string_view text, std::initializer_list<std::string_view> parts) {
+  return std::ranges::any_of(parts, [&](std::string_view part) { return mentions(text, part); });
+}
+
+std::string percent_encoded(std::string_view text, std::string_view plain) {
+  std::string encoded;
+  for (const char c : text) {
+    const auto byte = static_cast<unsigned char>(c);
+    encoded += std::isalnum(byte) != 0 || mentions(plain, {&c, 1}) ? std::string(1, c) : fmt::format("%{:02X}", byte);
+  }
+  return encoded;
+}
+
 std::string replaced(std::string text, std::string_view what, std::string_view with) {
   std::string out;
   size_t from = 0;
@@ -45,7 +64,7 @@ std::optional<std::string> between(std::string_view text, std::string_view befor
   return std::string(text.substr(0, end));
 }
 
-std::string trimmed(std::string_view text) {
+std::string stripped(std::string_view text) {
   text.remove_prefix(std::min(text.find_first_not_of(" \t\f\n"), text.size()));
   return std::string(text.substr(0, text.find_last_not_of(" \t\f\n") + 1));
 }
@@ -69,4 +88,4 @@ std::vector<std::string> words_of(std::string_view text, std::string_view separa
   return words;
 }
 
-}  // namespace wavetank::imports
+}  // namespace wavetank
