@@ -109,8 +109,7 @@ bool is_yaml(const TextFile& file) {
   for (const std::string& line : lines_of(file.text)) {
     const std::string text = stripped(line.substr(0, line.find('#')));
     if (text.find('=') < text.find(':')) return false;
-    if (text.ends_with(':') || text == "---" || text.starts_with('{') || mentions(text, ": {") ||
-        mentions(text, ": \""))
+    if (text.ends_with(':') || text == "---" || text.starts_with('{') || mentions_any(text, {": {", ": \""}))
       return true;
   }
   return file.base.ends_with(".yaml") || file.base.ends_with(".yml");

@@ -116,8 +116,7 @@ Json redact(const Json& response, const std::vector<std::string>& credentials) {
   const bool job_configuration = response["execution-config"].is_object();
   return response.with_strings([&](const Json& parent, const std::string& field, const std::string& text) {
     const bool option = field == "value" && parent.has("key");
-    const bool trace = field == "stacktrace" || field == "root-exception" || field == "exception" ||
-                       field == "failure_message" || field == "stream-graph";
+    const bool trace = is_among(field, "stacktrace root-exception exception failure_message stream-graph");
     const bool parameter = job_configuration && !parent.has("execution-config") && !parent.has("user-config") &&
                            response["execution-config"]["user-config"].has(field);
     if (text.empty()) return text;

@@ -69,8 +69,7 @@ Properties streams_with_clients(Properties streams, Properties consumer, Propert
 }  // namespace
 
 bool is_client_log(const TextFile& file) {
-  return mentions(file.text, "ConsumerConfig values:") || mentions(file.text, "StreamsConfig values:") ||
-         mentions(file.text, "ProducerConfig values:");
+  return mentions_any(file.text, {"ConsumerConfig values:", "StreamsConfig values:", "ProducerConfig values:"});
 }
 
 Properties logged_settings(const std::vector<TextFile>& logs, bool streams, const Selection& selection) {

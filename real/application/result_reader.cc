@@ -8,7 +8,6 @@
 #include <iterator>
 
 #include "env/text.h"
-#include "oracle/events/text.h"
 
 namespace wavetank::real {
 namespace {

@@ -1,4 +1,4 @@
-// An entry is its key, its size and a record's text. One call appends it, so parallel runs do not mix their entries.
+// An entry is its key, its size and its text. One call appends it, so parallel runs do not mix their entries.
 #include "real/record/spool.h"
 
 #include <fcntl.h>
@@ -31,13 +31,26 @@ Result<Spool> Spool::create() {
   return spool;
 }
 
-Result<void> Spool::add(uint64_t key, const Record& record) const {
-  std::string text = record_text(record);
+Result<void> Spool::add(uint64_t key, const Record& record) const { return add_text(key, record_text(record)); }
+
+Result<void> Spool::add_text(uint64_t key, std::string text) const {
   SpoolHeader header{key, text.size()};
   const std::array<iovec, 2> parts{{{&header, sizeof header}, {text.data(), text.size()}}};
   if (::writev(file_.number(), parts.data(), parts.size()) == static_cast<ssize_t>(sizeof header + text.size()))
     return {};
   return make_error(ErrorCode::kInputOutput, "the temporary folder is full, or the record is larger than 2 GB");
+}
+
+std::vector<std::pair<uint64_t, std::string>> Spool::take_new() {
+  std::vector<std::pair<uint64_t, std::string>> entries;
+  for (SpoolHeader header;
+       ::pread(file_.number(), &header, sizeof header, read_) == sizeof header && header.size <= INT32_MAX;) {
+    std::string text(header.size, '\0');
+    if (::pread(file_.number(), text.data(), text.size(), read_ + off_t{sizeof header}) != std::ssize(text)) break;
+    read_ += static_cast<off_t>(sizeof header + text.size());
+    entries.emplace_back(header.key, std::move(text));
+  }
+  return entries;
 }
 
 Result<Record> Spool::find(uint64_t key) const {

@@ -1,4 +1,4 @@
-// Spool: carries records from the processes of their runs to the one that started them.
+// Spool: carries records and reports from the processes of their runs to the one that started them.
 #pragma once
 
 #include <cstdint>
@@ -14,12 +14,16 @@ class Spool {
  public:
   static Result<Spool> create();
 
+  Result<void> add_text(uint64_t key, std::string text) const;
+  /// The entries since the last call, with their keys. For one process only.
+  std::vector<std::pair<uint64_t, std::string>> take_new();
   Result<void> add(uint64_t key, const Record& record) const;
   /// The latest record with this key.
   Result<Record> find(uint64_t key) const;
 
  private:
   io::Descriptor file_;
+  off_t read_ = 0;
 };
 
 }  // namespace wavetank::real

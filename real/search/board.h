@@ -6,7 +6,7 @@
 #include <memory>
 #include <vector>
 
-#include "io/descriptor.h"
+#include "real/record/spool.h"
 #include "real/search/trial.h"
 #include "wavetank/result.h"
 
@@ -39,8 +39,7 @@ class TrialBoard {
   };
 
   std::shared_ptr<Shared> shared_;
-  io::Descriptor reports_;
-  off_t read_ = 0;
+  Spool reports_;
 };
 
 }  // namespace wavetank::real

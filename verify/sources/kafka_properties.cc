@@ -117,10 +117,7 @@ bool is_secret(std::string_view name) {
 }  // namespace
 
 std::string KafkaProperties::scrubbed(std::string text) const {
-  constexpr std::string_view kMask = "***";
-  for (const std::string& secret : secrets)
-    for (size_t at = text.find(secret); at != std::string::npos; at = text.find(secret, at + kMask.size()))
-      text.replace(at, secret.size(), kMask);
+  for (const std::string& secret : secrets) text = replaced(std::move(text), secret, "***");
   return text;
 }
 
