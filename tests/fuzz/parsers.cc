@@ -1,11 +1,16 @@
 // libFuzzer target for the project's own parsers. The first byte of an input chooses the parser. See run.sh.
+#include <sys/mman.h>
+#include <unistd.h>
+
 #include <cstdint>
+#include <cstdlib>
 #include <string_view>
 
 #include "env/check.h"
 #include "faults/selector.h"
 #include "oracle/events/columns.h"
 #include "oracle/events/reader.h"
+#include "real/application/sample.h"
 #include "real/kafka/protocol.h"
 #include "real/progress/activity.h"
 #include "real/record/file.h"
@@ -97,12 +102,41 @@ void fuzz_record(std::string_view text) {
   (void)real::Activity::replay(*record);
 }
 
+/// The first byte chooses the options. An accepted sample must give each record, in a partition that exists.
+void fuzz_sample(std::string_view bytes) {
+  constexpr const char* kFormats[] = {"auto", "auto", "lines", "json", "csv", "console", "kcat", "rpk"};
+  constexpr const char* kUnique[] = {"", "id", "1", "kafka.key"};
+  static const int file = memfd_create("sample", 0);
+  if (bytes.empty()) return;
+  const auto options = static_cast<uint8_t>(bytes.front());
+  bytes.remove_prefix(1);
+  CHECK(ftruncate(file, 0) == 0 && pwrite(file, bytes.data(), bytes.size(), 0) == std::ssize(bytes),
+        "cannot write the sample");
+  const auto sample = real::read_sample({.name = "orders",
+                                         .file = fmt::format("/proc/self/fd/{}", file),
+                                         .format = kFormats[options % 8],
+                                         .records = 12,
+                                         .unique = kUnique[options / 8 % 4],
+                                         .key = (options & 32) != 0 ? "k" : "",
+                                         .event_time = (options & 64) != 0 ? "t" : "",
+                                         .keep_timestamps = (options & 128) != 0});
+  if (!sample) return;
+  scenarios::InputCheck check;
+  sample->describe(check);
+  for (uint64_t index = 0; index < sample->size(); ++index)
+    CHECK(static_cast<uint32_t>(sample->at(index).partition) < sample->partitions(), "record {} has no partition",
+          index);
+}
+
 }  // namespace
 }  // namespace wavetank
 
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   using namespace wavetank;
+  static const char* const chosen = std::getenv("WAVETANK_FUZZ");  // the first bytes to accept
   if (size == 0) return 0;
+  if (chosen != nullptr && std::string_view(chosen).find(static_cast<char>(data[0])) == std::string_view::npos)
+    return 0;
   const std::string_view text(reinterpret_cast<const char*>(data) + 1, size - 1);
   if (data[0] == 's') fuzz_selector(text);
   if (data[0] == 'u')
@@ -115,5 +149,6 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   if (data[0] == 'k') fuzz_kafka(text);
   if (data[0] == 'w') (void)real::Definitions().add(text);
   if (data[0] == 'r') fuzz_record(text);
+  if (data[0] == 'i') fuzz_sample(text);
   return 0;
 }

@@ -1,17 +1,41 @@
 #!/usr/bin/env bash
-# run.sh [SECONDS]: builds parsers.cc with libFuzzer and sanitizers, and fuzzes for SECONDS (default: 60).
+# run.sh [SECONDS [TARGET…]]: builds parsers.cc with libFuzzer and sanitizers, and fuzzes each target for SECONDS (60).
 # The corpus and any failing input stay in build/fuzz. To reproduce a failure: build/fuzz/parsers build/fuzz/crash-…
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 out=build/fuzz
 mkdir -p "$out/corpus"
 
-# One translation unit compiles in a fraction of the time of twenty.
-printf '#include "%s"\n' env/{check,decimal,distribution,escape,nearest,option,time}.cc faults/selector.cc \
-  env/roster.cc oracle/events/*.cc real/kafka/{definitions,description,protocol,wire}.cc real/record/*.cc \
-  real/progress/activity.cc reports/{json_schema,json_value,words}.cc verify/sources/base64.cc tests/fuzz/parsers.cc >"$out/all.cc"
-clang++ -std=c++20 -O1 -gline-tables-only -fsigned-char -fsanitize=fuzzer,address,undefined -fno-sanitize-recover=all \
-  -ffunction-sections -Wl,--gc-sections -I. -Iinclude "$out/all.cc" -o "$out/parsers" -lfmt -lsimdjson -lz -lzstd -lcrypto
+# The first bytes of each target's inputs.
+declare -A letters=([text]=sudc [events]=fnj [wire]=kw [record]=r [sample]=i)
+seconds=${1:-60}
+targets=("${@:2}")
+((${#targets[@]})) || targets=("${!letters[@]}")
+for target in "${targets[@]}"; do
+  [[ $seconds =~ ^[1-9][0-9]*$ && -v letters[$target] ]] && continue
+  echo "./dev fuzz takes a number of seconds, and then any of: ${!letters[*]}" >&2
+  exit 2
+done
+
+flags=(-std=c++20 -O1 -gline-tables-only -fsigned-char "-fsanitize=fuzzer,address,undefined" -fno-sanitize-recover=all
+  -ffunction-sections -fdata-sections -I. -Iinclude)
+objects=()
+# unit NAME SOURCE…: one translation unit compiles in a fraction of the time of twenty.
+unit() {
+  printf '#include "%s"\n' "${@:2}" >"$out/$1.cc"
+  ccache clang++ "${flags[@]}" -c "$out/$1.cc" -o "$out/$1.o"
+  objects+=("$out/$1.o")
+}
+unit text env/*.cc faults/selector.cc oracle/events/*.cc reports/{json_schema,json_value,words}.cc
+unit wire real/kafka/{batches,clients,definitions,description,messages,protocol,wire}.cc real/record/{file,record}.cc \
+  real/progress/{activity,obstacles}.cc
+unit sample real/application/{sample*,field_text,unique_ids,schema_registry,schemas,avro_compatibility}.cc
+unit dumps verify/sources/{avro_schema,base64,console_dump,json_dump,json_splitter,json_tree}.cc
+unit rest real/progress/flink_progress.cc real/record/flink_events.cc verify/sources/cells.cc
+unit parsers tests/fuzz/parsers.cc
+# These sources also refer to code that no parser calls. A call of such code would crash, and so be noticed.
+clang++ "${flags[@]}" -no-pie -Wl,--gc-sections,--unresolved-symbols=ignore-all "${objects[@]}" -o "$out/parsers" \
+  -lfmt -lsimdjson -lz -lzstd -lcrypto -lavro -lxxhash -lrdkafka
 
 seeds=(
   'sany 2 of (worker-*, zone: a), leader-of(brokers) <-> owner-of(sum/0)'
@@ -27,8 +51,17 @@ seeds=(
 {"binary_record":{"key":"/w=="}}
 {"ending":{"healed_ns":1}}'
   $'j{"k":"\\u00fc","x":[1,{"y":null}],"p":"{\\"before\\":{\\"v\\":1.5},\\"after\\":null}"}\nnull'
+  $'ih{"id":"a-9","k":1,"t":"2024-05-03T08:00:00Z"}\n{"id":7,"k":"\\u00fc","t":1714723200000}'
+  $'ih[\n {"id": "6f1c2a34-0b7e-4c55-9d21-3e8f00aa17b2", "k": "b", "t": "2024-05-03"}\n]'
+  $'ilid;k;t\r\n"1";"a""b";1714723200\r\n' $'i\x12a,1\nb,2'
+  $'i\x9dCreateTime:1714723200000\tPartition:1\tOffset:4\th:v\tkey-1\t{"id":1}\nProcessed a total of 1 messages'
+  $'i\x98{"topic":"t","partition":0,"offset":1,"tstype":"create","ts":17147,"headers":["h","v"],"key":"1","payload":null}'
+  $'i\x0f{"topic":"t","key":"1","value":"{\\"id\\":1}","headers":[{"key":"h","value":"v"}],"timestamp":1,"partition":2,"offset":0}'
 )
 for i in "${!seeds[@]}"; do printf '%s' "${seeds[i]}" >"$out/corpus/seed-$i"; done
 printf 'k\030\0\0\0\010\0\032\0\1\0\0\0\7\021\0\0\0\4\0\0\0\7' >"$out/corpus/seed-kafka" # a request and its reply
 printf 'k\076\0\0\0\033\0\010\0\1\0\0\0\5\0\1c\0\1g\0\0\0\3\0\0\0\0\0\0\0\0\0' >"$out/corpus/seed-commit"
-"$out/parsers" -max_total_time="${1:-60}" -max_len=512 -timeout=10 -print_funcs=0 -artifact_prefix="$out/" "$out/corpus"
+for target in "${targets[@]}"; do
+  WAVETANK_FUZZ=${letters[$target]} "$out/parsers" -max_total_time="$seconds" -max_len=512 -timeout=10 -print_funcs=0 \
+    -artifact_prefix="$out/" "$out/corpus"
+done
