@@ -24,3 +24,8 @@ cat /tmp/test.txt
 grep -F 'payments: 300 results, exactly once' /tmp/test.txt
 grep -E 'injected [1-9][0-9]* fault' /tmp/test.txt
 test -s /user/report.html
+
+# In virtual time, two runs of one seed have the same digest.
+printf 'faults:\n  - {at: 3s, kill: worker-1, restart_after: 1s}\n' >>/user/wavetank-test.yaml
+as_user "$wavetank" test wavetank-test.yaml --deterministic --check-determinism 100% | tee /tmp/test.txt
+grep -E 'Replay +exact' /tmp/test.txt
