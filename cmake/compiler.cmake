@@ -18,7 +18,7 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
 endif()
 
 # For code that does not run for each event or record. Without these passes, g++ compiles it in 7 % less time.
-set(wavetank_cold_options -Og)
+set(wavetank_cold_options -Og -ffunction-sections -fdata-sections)  # the sections are for demo.cmake
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   list(APPEND wavetank_cold_options -fno-guess-branch-probability -fno-reorder-blocks -fno-forward-propagate
        -fno-cprop-registers -fno-shrink-wrap -fno-combine-stack-adjustments -fno-compare-elim -fira-region=one)

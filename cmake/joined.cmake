@@ -41,6 +41,13 @@ set(wavetank_shared_units
     "verify(/query|/sources)?"
     "verify/(ids|rows|spill)")
 
+# wavetank_write_unit(FILE SOURCE...): writes a file that includes the sources.
+function(wavetank_write_unit file)
+  list(TRANSFORM ARGN REPLACE "^.+" "#include \"\\0\"")
+  string(JOIN "\n" text "// Written by cmake/joined.cmake." ${ARGN} "")
+  file(CONFIGURE OUTPUT ${file} CONTENT "${text}" @ONLY)
+endfunction()
+
 # wavetank_join(VARIABLE NAME MOST [APART...]): replaces the sources in VARIABLE, except APART, by generated files that
 # each include at most MOST sources of one folder. Paths are relative to the project, so that a compiler cache has hits
 # in another clone. The global property wavetank_unit_of_SOURCE is the generated file that includes SOURCE.
@@ -83,9 +90,7 @@ function(wavetank_join variable name most)
       foreach(source ${part})
         set_property(GLOBAL PROPERTY wavetank_unit_of_${source} ${file})
       endforeach()
-      list(TRANSFORM part REPLACE "^.+" "#include \"\\0\"")
-      string(JOIN "\n" text "// Written by cmake/joined.cmake." ${part} "")
-      file(CONFIGURE OUTPUT ${file} CONTENT "${text}" @ONLY)
+      wavetank_write_unit(${file} ${part})
       list(APPEND files ${file})
     endforeach()
   endforeach()

@@ -6,6 +6,18 @@ if(NOT PROJECT_IS_TOP_LEVEL)
   set(wavetank_prefix wavetank_)
 endif()
 
+# wavetank_join_module(VARIABLE NAME [APART...]): joins the sources, but none that the demo needs with one that it does not.
+function(wavetank_join_module variable name)
+  set(first ${${variable}})
+  set(rest ${first})
+  list(FILTER first EXCLUDE REGEX "${wavetank_after_demo}")
+  list(FILTER rest INCLUDE REGEX "${wavetank_after_demo}")
+  wavetank_join(first ${name} 70 ${ARGN})
+  wavetank_join(rest ${name}_rest 70 ${ARGN})
+  list(APPEND first ${rest})
+  set(${variable} "${first}" PARENT_SCOPE)
+endfunction()
+
 # wavetank_module(FOLDER [WITHOUT FOLDER...] [BUSY PATTERN...] [EXCEPT REGEX] [WARM REGEX] [APART FILE...]
 #                 [USES MODULE...] [LINK LIBRARY...] [PRECOMPILE HEADER... | HEADERS_OF MODULE])
 #
@@ -51,9 +63,9 @@ function(wavetank_module folder)
       list(APPEND hot ${source})
     endif()
   endforeach()
-  wavetank_join(hot ${name}_busy 70 ${module_APART})
-  wavetank_join(warm ${name}_warm 70 ${module_APART})
-  wavetank_join(cold ${name} 70 ${module_APART})
+  wavetank_join_module(hot ${name}_busy ${module_APART})
+  wavetank_join_module(warm ${name}_warm ${module_APART})
+  wavetank_join_module(cold ${name} ${module_APART})
   if(CMAKE_BUILD_TYPE STREQUAL "Release")
     set_property(SOURCE ${cold} PROPERTY COMPILE_OPTIONS ${wavetank_cold_options})
     # The profile-guided build (optimized.cmake) compiles the same units in object libraries, and keeps -O2.

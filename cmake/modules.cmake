@@ -117,7 +117,7 @@ wavetank_module(supervisor ${wavetank_without_tracer} BUSY supervisor/*.cc WARM 
 wavetank_module(real APART real/host/loop.cc real/application/http_session.cc USES verify_job systems reports supervisor
                 LINK rdkafka minizip ZLIB::ZLIB nlohmann_json::nlohmann_json Threads::Threads HEADERS_OF systems_pipeline)
 include(cmake/flink_launcher.cmake)
-wavetank_module(program WITHOUT program/main.cc USES verify_job cli tuning import real
+wavetank_module(program WITHOUT program/main.cc program/demo.cc USES verify_job cli tuning import real
                 HEADERS_OF systems_pipeline)
 
 # An object library, because each planted defect links the same main().
@@ -127,3 +127,7 @@ wavetank_compile(${wavetank_prefix}main REUSE_FROM ${wavetank_prefix}env)
 add_executable(wavetank)
 target_link_libraries(wavetank ${wavetank_prefix}main)
 add_dependencies(wavetank wavetank_library)  # building the program is then enough to install or package everything
+
+if(PROJECT_IS_TOP_LEVEL AND WAVETANK_JOIN AND CMAKE_BUILD_TYPE STREQUAL "Release" AND CMAKE_GENERATOR STREQUAL "Ninja")
+  wavetank_add_demo()
+endif()

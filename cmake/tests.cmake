@@ -83,6 +83,12 @@ add_test(NAME real.whole_search COMMAND python3 tests/stand_in/whole_search_test
          WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
 set_tests_properties(real.whole_search PROPERTIES TIMEOUT 600 COST 50 LABELS real)
 
+if(TARGET wavetank-demo)
+  add_test(NAME demo_program COMMAND python3 tests/docs/demo_test.py ${PROJECT_BINARY_DIR}
+           WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
+  set_tests_properties(demo_program PROPERTIES TIMEOUT 600 COST 50 LABELS cli)
+endif()
+
 # The quick part of `./dev fidelity`.
 add_test(NAME systems.fidelity_claims COMMAND python3 tests/fidelity/claims.py $<TARGET_FILE:wavetank>
          WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
@@ -112,9 +118,9 @@ add_executable(digests EXCLUDE_FROM_ALL tests/digests/main.cc)
 target_link_libraries(digests systems)
 wavetank_compile(digests REUSE_FROM env)
 
-# `./dev fuzz` builds the fuzz targets itself; this gives clang-tidy their compile commands.
+# `./dev fuzz` builds the fuzz targets itself; this gives clang-tidy their compile commands, and the demo's.
 file(GLOB fuzz_targets CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tests/fuzz/*.cc)
-add_library(fuzz_targets OBJECT EXCLUDE_FROM_ALL ${fuzz_targets})
+add_library(fuzz_targets OBJECT EXCLUDE_FROM_ALL ${fuzz_targets} program/demo.cc)
 target_link_libraries(fuzz_targets systems)
 wavetank_compile(fuzz_targets REUSE_FROM env)
 

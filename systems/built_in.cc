@@ -1,4 +1,4 @@
-// The table of built-in systems.
+// Completes the declared systems with their adviser, and with what each needs to know of the others.
 #include "systems/built_in.h"
 
 #include <deque>
@@ -6,17 +6,9 @@
 #include <string_view>
 #include <vector>
 
-#include "systems/active_replicas/kind.h"
 #include "systems/advice/adviser.h"
-#include "systems/celery/system.h"
 #include "systems/fidelity.h"
-#include "systems/kafka_consumer/system.h"
-#include "systems/kafka_streams/system.h"
-#include "systems/pulsar/system.h"
-#include "systems/spark/system.h"
-#include "systems/storm/system.h"
 #include "systems/traits.h"
-#include "systems/zookeeper/system.h"
 
 namespace wavetank::systems {
 namespace {
@@ -52,21 +44,6 @@ std::vector<OwnedSection> stream_sections() {
 }
 
 }  // namespace
-
-std::span<const SystemKind> declared_systems() {
-  static const std::vector<SystemKind> kSystems{
-      barrier::barrier_kind(),
-      kafka_streams::kafka_streams_kind(),
-      kafka_consumer::kafka_consumer_kind(),
-      spark::spark_kind(),
-      storm::storm_kind(),
-      active_replicas::active_replicas_kind(),
-      zookeeper::zookeeper_kind(),
-      pulsar::pulsar_kind(),
-      celery::celery_kind(),
-  };
-  return kSystems;
-}
 
 std::span<const SystemKind> built_in_systems() {
   static std::deque<Traits> traits;

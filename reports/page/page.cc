@@ -135,6 +135,10 @@ std::string html_page(const Contents& page) {
         page.title.empty() ? "verify " + title_of(page.suite) : page.title, "{}",
         [&](Html& html) { write_verification(html, page); },
         "All times are UTC. This page includes dygraphs (MIT licence).");
+  return suite_page(page);
+}
+
+std::string suite_page(const Contents& page) {
   const Depth depth = depth_of(page);
   const auto sections = [&](Html& html) {
     write_verdict(html, page);

@@ -14,6 +14,8 @@ struct VariantTable;
 /// of it since the baseline, if there is one. Runs that have a chronicle are shown in depth, failing ones first, as
 /// long as the page stays under 1 MB.
 std::string html_page(const Contents& contents);
+/// The same for contents that have no verification.
+std::string suite_page(const Contents& contents);
 
 /// The same for a tuning: the answer, the curve with its intervals, every candidate, and the lines to paste. `build` is
 /// what made it: "wavetank 0.1.0 (Release, GCC 12.2.0)".

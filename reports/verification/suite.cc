@@ -5,7 +5,6 @@
 #include <iterator>
 #include <span>
 
-#include "reports/changes.h"
 #include "reports/verification/verification.h"
 #include "verify/result/limits.h"
 #include "verify/result/text.h"
@@ -114,30 +113,6 @@ scenarios::SuiteResult suite_of(const verify::Verification& verification) {
   }
   for (const verify::OutputResult& output : verification.outputs) add_verified_output(verification, output, suite);
   return suite;
-}
-
-const scenarios::RunResult* run_of_output(const scenarios::SuiteResult& suite, size_t index) {
-  if (index >= suite.scenarios.size() || suite.scenarios[index].runs == 0) return nullptr;
-  const auto before = std::ranges::count_if(std::span(suite.scenarios).first(index),
-                                            [](const scenarios::ScenarioResult& one) { return one.runs > 0; });
-  return &suite.runs[static_cast<size_t>(before)];
-}
-
-std::vector<std::string> verification_summary(const Contents& contents) {
-  std::vector<std::string> sentences;
-  for (size_t i = 0; i < contents.suite.scenarios.size(); ++i) {
-    if (const scenarios::RunResult* run = run_of_output(contents.suite, i))
-      for (const Finding& finding : run->findings)
-        if (finding.verdict != Verdict::kNotExercised)
-          sentences.push_back(fmt::format("{}: {} {}; {}.", run->scenario, finding.invariant,
-                                          finding.verdict == Verdict::kHolds ? "holds" : "is violated",
-                                          finding.summary));
-    const std::vector<std::string>& reasons = contents.suite.scenarios[i].reasons;
-    sentences.insert(sentences.end(), reasons.begin(), reasons.end());
-  }
-  for (std::string& change : changes_of(contents)) sentences.push_back(std::move(change));
-  if (sentences.empty()) sentences.emplace_back("Nothing was compared.");
-  return sentences;
 }
 
 }  // namespace wavetank::reports

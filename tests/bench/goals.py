@@ -154,8 +154,11 @@ def demo(trial: Trial) -> list[Figure]:
     """Builds the commit that is checked out, without uncommitted changes."""
     clone = trial.folder / "clone"
     measure(["git", "clone", "--quiet", checkout_of(trial.build), clone], trial.folder)
-    usage = measure([clone / "dev", "demo"], clone, environment={"CCACHE_DIR": str(trial.folder / "ccache")})
-    return [Figure("./dev demo from a clean clone", usage.cpu_seconds, "s", 0.6)]
+    cache = {"CCACHE_DIR": str(trial.folder / "ccache")}
+    # Releases before 0.4 ignore the option, and build the whole program first.
+    first = measure([clone / "dev", "demo", "--report-only"], clone, environment=cache).cpu_seconds
+    rest = measure(["cmake", "--build", "build/release", "--target", "wavetank"], clone, environment=cache).cpu_seconds
+    return [Figure("./dev demo, to its report", first, "s", 0.6), Figure("./dev demo, in all", first + rest, "s", 1.1)]
 
 
 ROWS = {

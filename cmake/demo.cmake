@@ -1,0 +1,33 @@
+# The target wavetank-demo, with which `./dev demo` shows a report before the whole program is built.
+#
+# It links some of the program's own objects. Only Ninja can build these without the rest of their libraries.
+
+# The sources of its modules that the demo does not need. module.cmake joins them into units of their own.
+string(JOIN "|" wavetank_after_demo
+       "^engine/(active_replicas|celery|kafka_|pulsar|spark|storm|zookeeper)"
+       "^reports/(formats/|verification/|(page/)?(sizing|tun|variants)|page/lag_chart|history_(database|s)|json_)"
+       "^reports/(annotation|github|progress|step_summary)")
+
+function(wavetank_add_demo)
+  # Compiling these few sources again is quicker than building the units that they belong to.
+  set(sources program/demo.cc cli/date.cc cli/run_one.cc reports/verification/summary.cc systems/built_in.cc
+              systems/fidelity.cc systems/key_tables.cc)
+  foreach(name course_reductions draws fault_pairs smaller)
+    list(APPEND sources scenarios/search/${name}.cc)
+  endforeach()
+  wavetank_write_unit(${PROJECT_BINARY_DIR}/joined/demo.cc ${sources})
+  add_executable(wavetank-demo ${PROJECT_BINARY_DIR}/joined/demo.cc cli/build.cc)
+  target_compile_options(wavetank-demo PRIVATE ${wavetank_cold_options})
+  wavetank_compile(wavetank-demo REUSE_FROM env)
+
+  foreach(module io sim faults oracle_events scenarios reports engine oracle systems_keys systems_kafka systems_pipeline
+                 systems_advice systems_barrier)
+    target_link_libraries(wavetank-demo "$<FILTER:$<TARGET_OBJECTS:${module}>,EXCLUDE,_rest/>")
+    get_target_property(libraries ${module} LINK_LIBRARIES)
+    list(FILTER libraries EXCLUDE REGEX "^wavetank::")
+    list(APPEND third_party ${libraries})
+  endforeach()
+  target_link_libraries(wavetank-demo env commit ${third_party})
+  # Functions that the demo never calls may refer to the sources that it leaves out.
+  target_link_options(wavetank-demo PRIVATE LINKER:--gc-sections)
+endfunction()

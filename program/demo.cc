@@ -1,0 +1,59 @@
+// The program of `./dev demo`: `wavetank run SCENARIO --html REPORT`, for the barrier engine alone.
+#include <fmt/format.h>
+#include <unistd.h>
+
+#include <cstdlib>
+
+#include "cli/build.h"
+#include "cli/date.h"
+#include "cli/run_one.h"
+#include "io/output_file.h"
+#include "reports/page/page.h"
+#include "reports/terminal.h"
+#include "reports/verdict.h"
+#include "scenarios/suite/suite.h"
+#include "scenarios/suite/worst_phase.h"
+#include "systems/built_in.h"
+
+std::span<const wavetank::SystemKind> wavetank::systems::declared_systems() {
+  static const SystemKind kSystems[] = {barrier::barrier_kind()};
+  return kSystems;
+}
+
+namespace wavetank::cli {
+namespace {
+
+scenarios::SuiteResult run_demo_scenario(const scenarios::Scenario& scenario) {
+  const scenarios::RunOptions run_options{.fault_free = scenarios::FaultFreeExtent::kWhole};
+  const scenarios::SuiteOptions options{.jobs = processors(), .run_group = run_group_with(run_options)};
+  scenarios::SuiteObserver observer;
+  scenarios::SuiteResult suite = scenarios::run_suite({scenario}, options, run_one_with(run_options), observer);
+  scenarios::check_worst_phases({scenario}, options, suite, &observer);
+  suite.build = this_build();
+  suite.date = date_of_run();
+  if (dates_are_fixed()) forget_wall_times(suite);
+  return suite;
+}
+
+int run_demo(const char* scenario, const char* report) {
+  const scenarios::ReadResult read = systems::read_scenario(scenario);
+  if (!read.scenario) {
+    fmt::print(stderr, "{}", scenarios::render(read.problems));
+    return 2;
+  }
+  const scenarios::SuiteResult suite = run_demo_scenario(*read.scenario);
+  const bool color = isatty(STDOUT_FILENO) != 0 && std::getenv("NO_COLOR") == nullptr;
+  fmt::print("{}", reports::render_run(reports::Contents{suite}, {.color = color}));
+  const Result<void> written = io::write_file(report, reports::suite_page({suite}));
+  if (!written) fmt::print(stderr, "{}\n", written.error().message);
+  return written ? reports::verdict_of({suite}).exit_code : 3;
+}
+
+}  // namespace
+}  // namespace wavetank::cli
+
+int main(int argc, char** argv) {
+  if (argc == 3) return wavetank::cli::run_demo(argv[1], argv[2]);
+  fmt::print(stderr, "usage: wavetank-demo SCENARIO.yaml REPORT.html\n");
+  return 2;
+}
