@@ -22,7 +22,12 @@ function(wavetank_add_demo)
 
   foreach(module io sim faults oracle_events scenarios reports engine oracle systems_keys systems_kafka systems_pipeline
                  systems_advice systems_barrier)
-    target_link_libraries(wavetank-demo "$<FILTER:$<TARGET_OBJECTS:${module}>,EXCLUDE,_rest/>")
+    # By their paths, because $<TARGET_OBJECTS> would depend on the whole library.
+    get_target_property(units ${module} SOURCES)
+    string(REPLACE "${PROJECT_BINARY_DIR}/" "" units "${units}")
+    list(FILTER units EXCLUDE REGEX "_rest/")
+    list(TRANSFORM units REPLACE "^.+" "${PROJECT_BINARY_DIR}/CMakeFiles/${module}.dir/\\0.o")
+    target_link_libraries(wavetank-demo ${units})
     get_target_property(libraries ${module} LINK_LIBRARIES)
     list(FILTER libraries EXCLUDE REGEX "^wavetank::")
     list(APPEND third_party ${libraries})

@@ -12,34 +12,32 @@ set(WAVETANK_APART "" CACHE STRING "Sources that are not joined, so that editing
 # match one of these expressions count as one folder, and their file-local names must differ.
 set(wavetank_shared_units
     "engine(/events|/job|/record|/retry|/state|/checkpoint|/expression|/external)?"
-    "engine/(active_replicas|consensus|pulsar|zookeeper)"
-    "engine/barrier/(balancer|store)"
+    "engine/(active_replicas|pulsar|zookeeper)"
+    "engine/(barrier/balancer|barrier/store|consensus)"
+    "engine/(barrier/channel|broker|log)"
     "engine/barrier/(control|roles)"
     "engine/(celery|spark|storm)"
     "engine/kafka(/.*)?"
     "engine/kafka_(consumer|streams)"
     "faults(/kinds)?"
     "import(/.*)?"
-    "oracle/(evaluators|reference)"
+    "oracle/(evaluators|reference|rows)"
     "real/(application|cause|search)"
     "real/(host|kafka|progress|proxy|record)"
     "real(/flink|/job|/judge|/run)?"
     "reports/(formats|verification)"
-    "scenarios(/run|/run/trace)?"
+    "scenarios(/run|/run/trace|/suite)?"
     "scenarios/search(/generation)?"
     "supervisor(/.*)?"
     "systems(/advice|/search|/active_replicas|/pulsar|/zookeeper)?"
     "systems/(celery|spark|storm)"
-    "systems/barrier(/text|/evidence|/trace|/world)?"
-    "systems/barrier/(copies|search)"
+    "systems/barrier(/text|/evidence|/trace|/world|/copies|/search)?"
     "systems/barrier/(checks|checks/causes|invariants)"
     "systems/kafka(/.*)?"
     "systems/kafka_(consumer|streams)"
-    "systems/pipeline(/search|/text)?"
-    "systems/pipeline/(invariants|run|scale)"
-    "tuning/(measure|sizing)"
-    "verify(/query|/sources)?"
-    "verify/(ids|rows|spill)")
+    "systems/pipeline(/search|/text|/invariants|/run|/scale|/workload)?"
+    "tuning(/measure|/sizing)?"
+    "verify(/query|/sources|/ids|/rows|/spill)?")
 
 # wavetank_write_unit(FILE SOURCE...): writes a file that includes the sources.
 function(wavetank_write_unit file)

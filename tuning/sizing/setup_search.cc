@@ -13,7 +13,7 @@ constexpr uint32_t kMostSpares = 3;
 constexpr uint32_t kMostSizedCopies = 4;
 constexpr uint32_t kMostRejections = 3;
 /// Smaller improvements, as a share of the measured value, may be noise.
-constexpr double kNotableGain = 0.04;
+constexpr double kNotableSizingGain = 0.04;
 /// A setup this far below its limits is likely to be confirmed.
 constexpr double kComfortableExcess = -0.05;
 /// Up to this excess, settings with a small effect are worth trying.
@@ -35,7 +35,7 @@ size_t place_at_least(const std::vector<uint32_t>& values, uint32_t wanted) {
 
 bool notably_better(const SetupScore& one, const SetupScore& other) {
   if (one.tier != other.tier) return one.tier < other.tier;
-  return 1 + one.excess < (1 + other.excess) * (1 - kNotableGain);
+  return 1 + one.excess < (1 + other.excess) * (1 - kNotableSizingGain);
 }
 
 SetupScore SetupSearch::score(const ClusterSetup& setup) {
