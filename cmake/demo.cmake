@@ -10,8 +10,8 @@ string(JOIN "|" wavetank_after_demo
 
 function(wavetank_add_demo)
   # Compiling these few sources again is quicker than building the units that they belong to.
-  set(sources program/demo.cc cli/date.cc cli/run_one.cc reports/verification/summary.cc systems/built_in.cc
-              systems/fidelity.cc systems/key_tables.cc)
+  set(sources program/demo.cc cli/date.cc cli/output.cc cli/run_one.cc reports/verification/summary.cc
+              systems/built_in.cc systems/fidelity.cc systems/key_tables.cc)
   foreach(name course_reductions draws fault_pairs smaller)
     list(APPEND sources scenarios/search/${name}.cc)
   endforeach()

@@ -1,13 +1,10 @@
 // The program of `./dev demo`: `wavetank run SCENARIO --html REPORT`, for the barrier engine alone.
 #include <fmt/format.h>
-#include <unistd.h>
-
-#include <cstdlib>
 
 #include "cli/build.h"
 #include "cli/date.h"
+#include "cli/output.h"
 #include "cli/run_one.h"
-#include "io/output_file.h"
 #include "reports/page/page.h"
 #include "reports/terminal.h"
 #include "reports/verdict.h"
@@ -37,16 +34,12 @@ scenarios::SuiteResult run_demo_scenario(const scenarios::Scenario& scenario) {
 
 int run_demo(const char* scenario, const char* report) {
   const scenarios::ReadResult read = systems::read_scenario(scenario);
-  if (!read.scenario) {
-    fmt::print(stderr, "{}", scenarios::render(read.problems));
-    return 2;
-  }
+  if (!read.scenario) return usage_failure("{}", scenarios::render(read.problems));
   const scenarios::SuiteResult suite = run_demo_scenario(*read.scenario);
-  const bool color = isatty(STDOUT_FILENO) != 0 && std::getenv("NO_COLOR") == nullptr;
-  fmt::print("{}", reports::render_run(reports::Contents{suite}, {.color = color}));
-  const Result<void> written = io::write_file(report, reports::suite_page({suite}));
-  if (!written) fmt::print(stderr, "{}\n", written.error().message);
-  return written ? reports::verdict_of({suite}).exit_code : 3;
+  const reports::Contents contents{suite};
+  say(reports::render_run(contents, terminal_options_of({})), columns({}));
+  return write_or_complain(report, reports::suite_page(contents)) ? reports::verdict_of(contents).exit_code
+                                                                  : kOwnFailure;
 }
 
 }  // namespace
