@@ -3,9 +3,6 @@
 #include "oracle/evaluators/evaluator.h"
 
 namespace wavetank::oracle {
-
-EvaluatorKind deduplicate_evaluator();
-
 namespace {
 
 class DeduplicateEvaluator final : public KeyEvaluator {

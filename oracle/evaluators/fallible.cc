@@ -11,10 +11,6 @@
 #include "oracle/evaluators/expression.h"
 
 namespace wavetank::oracle {
-
-EvaluatorKind function_evaluator();
-EvaluatorKind lookup_evaluator();
-
 namespace {
 
 /// Which records fail transiently depends on timing, so the dead letters in the output are taken as given if the

@@ -5,9 +5,6 @@
 #include "oracle/evaluators/expression.h"
 
 namespace wavetank::oracle {
-
-EvaluatorKind filter_evaluator();
-
 namespace {
 
 using engine::Record;

@@ -5,9 +5,6 @@
 #include "oracle/evaluators/expression.h"
 
 namespace wavetank::oracle {
-
-EvaluatorKind flat_map_evaluator();
-
 namespace {
 
 class FlatMapEvaluator final : public Evaluator {

@@ -3,9 +3,6 @@
 #include "oracle/evaluators/pairs.h"
 
 namespace wavetank::oracle {
-
-EvaluatorKind interval_join_evaluator();
-
 namespace {
 
 class IntervalJoinEvaluator final : public PairEvaluator {

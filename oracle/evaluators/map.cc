@@ -4,9 +4,6 @@
 #include "oracle/evaluators/evaluator.h"
 
 namespace wavetank::oracle {
-
-EvaluatorKind map_evaluator();
-
 namespace {
 
 using engine::Record;

@@ -5,11 +5,6 @@
 #include "oracle/evaluators/expression.h"
 
 namespace wavetank::oracle {
-
-EvaluatorKind compute_evaluator();
-EvaluatorKind select_evaluator();
-EvaluatorKind key_by_evaluator();
-
 namespace {
 
 class ProjectionEvaluator final : public Evaluator {

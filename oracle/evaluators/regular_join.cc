@@ -5,9 +5,6 @@
 #include "oracle/evaluators/pairs.h"
 
 namespace wavetank::oracle {
-
-EvaluatorKind regular_join_evaluator();
-
 namespace {
 
 class RegularJoinEvaluator final : public PairEvaluator {

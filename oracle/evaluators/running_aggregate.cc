@@ -4,9 +4,6 @@
 #include "oracle/evaluators/totals.h"
 
 namespace wavetank::oracle {
-
-EvaluatorKind running_aggregate_evaluator();
-
 namespace {
 
 class RunningAggregateEvaluator final : public KeyEvaluator {

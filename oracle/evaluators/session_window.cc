@@ -6,9 +6,6 @@
 #include "oracle/evaluators/totals.h"
 
 namespace wavetank::oracle {
-
-EvaluatorKind session_window_evaluator();
-
 namespace {
 
 class SessionEvaluator final : public KeyEvaluator {

@@ -6,9 +6,6 @@
 #include "oracle/evaluators/totals.h"
 
 namespace wavetank::oracle {
-
-EvaluatorKind sliding_window_evaluator();
-
 namespace {
 
 class FixedWindowEvaluator final : public KeyEvaluator {

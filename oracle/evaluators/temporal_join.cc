@@ -4,9 +4,6 @@
 #include "oracle/evaluators/pairs.h"
 
 namespace wavetank::oracle {
-
-EvaluatorKind temporal_join_evaluator();
-
 namespace {
 
 class TemporalJoinEvaluator final : public PairEvaluator {

@@ -6,9 +6,6 @@
 #include "oracle/evaluators/evaluator.h"
 
 namespace wavetank::oracle {
-
-EvaluatorKind timeout_evaluator();
-
 namespace {
 
 class TimeoutEvaluator final : public KeyEvaluator {

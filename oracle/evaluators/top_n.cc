@@ -7,9 +7,6 @@
 #include "oracle/evaluators/evaluator.h"
 
 namespace wavetank::oracle {
-
-EvaluatorKind top_n_evaluator();
-
 namespace {
 
 class TopNEvaluator final : public KeyEvaluator {

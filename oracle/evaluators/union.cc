@@ -2,9 +2,6 @@
 #include "oracle/evaluators/evaluator.h"
 
 namespace wavetank::oracle {
-
-EvaluatorKind union_evaluator();
-
 namespace {
 
 class UnionEvaluator final : public Evaluator {

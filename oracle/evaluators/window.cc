@@ -11,7 +11,6 @@
 
 namespace wavetank::oracle {
 
-EvaluatorKind window_evaluator();
 EvaluatorKind sliding_window_evaluator();
 
 namespace {

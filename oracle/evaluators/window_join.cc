@@ -5,9 +5,6 @@
 #include "oracle/evaluators/pairs.h"
 
 namespace wavetank::oracle {
-
-EvaluatorKind window_join_evaluator();
-
 namespace {
 
 class WindowJoinEvaluator final : public PairEvaluator {

@@ -1,4 +1,4 @@
-// The two ways to read the list of keys: one key explained, all of them on a page.
+// What `wavetank explain` prints for a key.
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -13,11 +13,6 @@
 
 namespace wavetank::scenarios {
 namespace {
-
-std::string type_words(const Field& field) {
-  if (!field.choices.empty()) return fmt::format("one of {}", fmt::join(field.choices, ", "));
-  return std::string(describe(field.type));
-}
 
 /// True when `path` is `key` or ends in it, whole parts only: "checkpoint.interval" names engine.checkpoint.interval.
 bool names(std::string_view key, std::string_view path) {
@@ -34,15 +29,6 @@ std::vector<Field> keys_below(const Field& field, std::vector<Field> keys) {
   });
   if (keys.size() > 1) std::erase_if(keys, [](const Field& key) { return key.path.ends_with(".NAME"); });
   return keys;
-}
-
-/// The keys that most users need, in the adviser's order. A user's program has none.
-std::vector<Field> common_fields(std::span<const SystemKind> systems, const std::vector<Field>& all) {
-  std::vector<Field> common;
-  if (systems.empty() || systems.front().adviser == nullptr) return common;
-  for (const std::string_view path : systems.front().adviser->common_keys())
-    if (const auto field = std::ranges::find(all, path, &Field::path); field != all.end()) common.push_back(*field);
-  return common;
 }
 
 /// Moves the common keys, and the sections that contain one, to the front. Returns their number.
@@ -82,53 +68,20 @@ std::string explain_field(const Field& field, const std::vector<Field>& all, con
   return text;
 }
 
-/// A table's cell: no bar may end it.
-std::string cell(std::string text) {
-  for (size_t bar = text.find('|'); bar != std::string::npos; bar = text.find('|', bar + 2)) text.insert(bar, "\\");
-  return text;
-}
-
-constexpr std::string_view kKeyTableHead = "| key | value | default | description |\n|---|---|---|---|\n";
-
-std::string key_row(const Field& field) {
-  return fmt::format("| `{}` | {} | {} | {} |\n", field.path, type_words(field),
-                     field.required               ? "required"
-                     : field.default_text.empty() ? ""
-                                                  : "`" + cell(field.default_text) + "`",
-                     cell(field.summary));
-}
-
-std::string common_keys_section(const std::vector<Field>& common) {
-  if (common.empty()) return {};
-  std::string text = fmt::format(
-      "\n## Common keys\n\nMost scenarios need only these keys, which `wavetank explain` also lists. The sections "
-      "below have all keys.\n\n{}",
-      kKeyTableHead);
-  for (const Field& field : common) text += key_row(field);
-  return text;
-}
-
-/// Each name once, with the systems that declare it.
-std::string differences_section(std::span<const SystemKind> systems) {
-  std::vector<std::pair<DifferenceName, std::vector<std::string_view>>> rows;
-  for (const SystemKind& kind : systems)
-    for (const DifferenceName& difference : kind.differences) {
-      auto row = std::ranges::find(rows, difference.name, [](const auto& each) { return each.first.name; });
-      if (row == rows.end()) row = rows.insert(row, {difference, {}});
-      row->second.push_back(kind.name);
-    }
-  if (rows.empty()) return {};
-  std::string text =
-      "\n## Differences\n\nThe names for `expect.accept`. [Results](results.md#caveats) explains when a difference "
-      "makes "
-      "a run inconclusive.\n\n| name | systems | description |\n|---|---|---|\n";
-  for (const auto& [difference, names] : rows)
-    text += fmt::format("| `{}` | {} | {} |\n", difference.name, fmt::join(names, ", "),
-                        cell(std::string(difference.sentence)));
-  return text;
-}
-
 }  // namespace
+
+std::string type_words(const Field& field) {
+  if (!field.choices.empty()) return fmt::format("one of {}", fmt::join(field.choices, ", "));
+  return std::string(describe(field.type));
+}
+
+std::vector<Field> common_fields(std::span<const SystemKind> systems, const std::vector<Field>& all) {
+  std::vector<Field> common;
+  if (systems.empty() || systems.front().adviser == nullptr) return common;
+  for (const std::string_view path : systems.front().adviser->common_keys())
+    if (const auto field = std::ranges::find(all, path, &Field::path); field != all.end()) common.push_back(*field);
+  return common;
+}
 
 Result<std::string> explain(std::span<const SystemKind> systems, std::string_view key) {
   std::string text;
@@ -162,32 +115,6 @@ Result<std::string> explain(std::span<const SystemKind> systems, std::string_vie
     return tl::unexpected<Error>(Error{ErrorCode::kInvalid, fmt::format("unknown key '{}'", key), std::move(hint)});
   }
   return text;
-}
-
-std::string reference_page(std::span<const SystemKind> systems) {
-  std::string page =
-      "# Scenario reference\n\n"
-      "Every key of a scenario file. This page is generated; [Scenarios](scenarios.md) is the introduction, and\n"
-      "[Checks](checks.md) lists the invariants. `wavetank explain KEY` shows one entry, and `wavetank schema` prints\n"
-      "the keys as a JSON Schema. Units are mandatory; a duration can combine several, as in `4m30s`. The defaults "
-      "are\n"
-      "those of `engine.profile: wavetank`; [Model](model.md) lists the values of the Flink profiles.\n";
-  const std::vector<Field> fields = all_fields(systems);
-  page += common_keys_section(common_fields(systems, fields));
-  std::string section;
-  for (const Field& field : fields) {
-    const std::string head = field.path.substr(0, field.path.find_first_of(".["));
-    if (head == field.path) {
-      const bool first_plain = section.empty() && field.type != OptionType::kSection;
-      if (first_plain || field.type == OptionType::kSection)
-        page += fmt::format("\n## {}\n\n{}{}", first_plain ? "Top-level keys" : "`" + head + "`",
-                            first_plain ? "" : field.summary + "\n\n", kKeyTableHead);
-      section = head;
-      if (field.type == OptionType::kSection) continue;
-    }
-    page += key_row(field);
-  }
-  return page + differences_section(systems);
 }
 
 }  // namespace wavetank::scenarios

@@ -42,12 +42,14 @@ std::vector<Field> all_fields(std::span<const SystemKind> systems);
 
 /// "a duration such as 5s": how a type is called and written.
 std::string_view describe(OptionType type);
+/// The same, or the field's choices.
+std::string type_words(const Field& field);
+/// The keys that most users need, in the adviser's order. A user's program has none.
+std::vector<Field> common_fields(std::span<const SystemKind> systems, const std::vector<Field>& all);
 
 /// What `wavetank explain KEY` prints; fails with a suggestion when no key ends in `key`.
 Result<std::string> explain(std::span<const SystemKind> systems, std::string_view key);
 /// JSON Schema, draft 7, of a scenario file.
 std::string json_schema(std::span<const SystemKind> systems);
-/// docs/reference.md.
-std::string reference_page(std::span<const SystemKind> systems);
 
 }  // namespace wavetank::scenarios

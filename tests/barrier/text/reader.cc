@@ -15,7 +15,6 @@
 #include "systems/barrier/invariants/invariants.h"
 #include "systems/built_in.h"
 #include "tests/scenarios/golden.h"
-#include "tests/systems/generated_page.h"
 
 namespace wavetank::barrier {
 namespace {
@@ -357,10 +356,6 @@ TEST(Fields, the_schema_is_json_and_knows_every_section) {
   const scenarios::ScenarioTable table(barrier_kind());
   for (const Option& option : table.top().options()) EXPECT_TRUE(schema["properties"].contains(option.name));
   EXPECT_TRUE(scenarios::json_schema(systems::built_in_systems()).find("restart_after") != std::string::npos);
-}
-
-TEST(Fields, the_reference_page_in_the_documentation_is_up_to_date) {
-  systems::expect_up_to_date("docs/reference.md", scenarios::reference_page(systems::built_in_systems()));
 }
 
 TEST(Reader, groups_of_a_partition_are_taken_as_reports_write_them) {
