@@ -199,7 +199,7 @@ std::string sibling_complaint(std::string_view from, std::string_view included) 
   const std::string_view other = system_of(included);
   if (std::ranges::count(kServices, own) != 0 && included.starts_with("systems/pipeline/"))
     return fmt::format("the service {} may not include the pipeline", own);
-  if (other.empty() || other == own || from.starts_with("systems/built_in.")) return {};
+  if (other.empty() || other == own || from == "systems/built_in.h" || from == "systems/declared.cc") return {};
   if (std::ranges::count(kServices, other) != 0 && !from.starts_with("oracle/")) return {};
   return fmt::format("{} may not include the system {}", folder_of(from), other);
 }
