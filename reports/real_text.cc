@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "env/calendar.h"
+#include "env/counted.h"
 #include "env/escape.h"
 #include "reports/words.h"
 

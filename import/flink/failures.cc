@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "engine/config.h"
 #include "import/flink/flink_text.h"
 #include "import/rounding.h"
 #include "scenarios/scenario.h"

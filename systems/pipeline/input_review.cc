@@ -21,25 +21,25 @@ namespace {
 using Bound = __int128;
 
 /// Far above 64 bits, and small enough to add without overflow.
-constexpr Bound kUnbounded = Bound{1} << 100;
+constexpr Bound kBoundLimit = Bound{1} << 100;
 
-Bound capped(Bound value) { return std::clamp(value, -kUnbounded, kUnbounded); }
+Bound capped(Bound value) { return std::clamp(value, -kBoundLimit, kBoundLimit); }
 Bound absolute(Bound value) { return value < 0 ? -value : value; }
 Bound product(Bound a, Bound b) {
   Bound result = 0;
-  if (__builtin_mul_overflow(a, b, &result)) return (a < 0) == (b < 0) ? kUnbounded : -kUnbounded;
+  if (__builtin_mul_overflow(a, b, &result)) return (a < 0) == (b < 0) ? kBoundLimit : -kBoundLimit;
   return capped(result);
 }
 bool fits_64_bits(Bound least, Bound most) { return least >= INT64_MIN && most <= INT64_MAX; }
 
 /// Holds for any subset of a stream's records, in any order.
 struct StreamBounds {
-  Bound least = kUnbounded;
-  Bound most = -kUnbounded;
+  Bound least = kBoundLimit;
+  Bound most = -kBoundLimit;
   Bound total = 0;  ///< of the absolute values
   Bound records = 0;
-  Bound earliest = kUnbounded;
-  Bound latest = -kUnbounded;
+  Bound earliest = kBoundLimit;
+  Bound latest = -kBoundLimit;
 
   void include(const StreamBounds& other) {
     *this = {std::min(least, other.least),    std::max(most, other.most),         capped(total + other.total),
@@ -109,7 +109,7 @@ class OverflowAnalysis {
     const Bound add = scaled(settings.add);
     const Bound a = product(bounds.least, settings.multiply) + add;
     const Bound b = product(bounds.most, settings.multiply) + add;
-    bounds.least = fits_64_bits(add, add) ? std::min(a, b) : -kUnbounded;
+    bounds.least = fits_64_bits(add, add) ? std::min(a, b) : -kBoundLimit;
     bounds.most = std::max(a, b);
     bounds.total = capped(product(bounds.total, absolute(settings.multiply)) + product(bounds.records, absolute(add)));
   }

@@ -14,6 +14,7 @@
 #include "engine/operators/registry.h"
 #include "systems/barrier/difference_names.h"
 #include "systems/pipeline/caveats.h"
+#include "systems/pipeline/machines.h"
 
 namespace wavetank::barrier {
 namespace {

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "engine/job/plan.h"
+#include "engine/operators/registry.h"
 #include "systems/pipeline/search/stage_generator.h"
 #include "systems/pipeline/spec.h"
 #include "systems/pipeline/stream_system.h"
