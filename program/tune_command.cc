@@ -160,7 +160,7 @@ std::vector<std::string> advice(const std::string& file, const std::vector<std::
   if (read.scenario) std::ranges::move(scenarios::without_effect(*read.scenario), std::back_inserter(sentences));
   if (read.scenario && !read.scenario->not_simulated.empty())
     sentences.push_back(
-        fmt::format("The simulation leaves out parts of the real job ({} listed under not_simulated in the scenario).",
+        fmt::format("The simulation leaves out parts of the real job ({}, from not_simulated and any linked files).",
                     read.scenario->not_simulated.size()));
   return sentences;
 }

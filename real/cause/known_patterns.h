@@ -50,7 +50,8 @@ inline constexpr Pattern kNoAcks{
 inline constexpr Pattern kEarlyCommit{
     "early-commit", "An offset was committed before its result was safe",
     "Commit an offset only after the results of all earlier records are acknowledged. Turn off commits in the "
-    "background (`enable.auto.commit`), and wait for the sends or flush the producer before each commit."};
+    "background (`enable.auto.commit`), and wait for the sends or flush the producer before each commit. "
+    "With transactions, put the offsets into the transaction (`sendOffsetsToTransaction`)."};
 inline constexpr Pattern kIgnoredSendFailure{
     "ignored-send-failure", "A send failed, and its offset was committed anyway",
     "Treat a failed send as fatal for its record: retry it, exit, or write it to a "
