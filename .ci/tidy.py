@@ -55,9 +55,8 @@ def settings_by_source(build: Path) -> dict[str, Settings]:
         words = shlex.split(entry["command"])
         while not words[0].endswith("clang++"):
             del words[0]  # ccache and its environment
-        # The options of cold sources make no difference to clang-tidy.
-        cold = ("-Og", "-ffunction-sections", "-fdata-sections")
-        flags = tuple(word for word in words[1 : words.index("-o")] if word not in cold)
+        # -Og only overrides -O2, and makes no difference to clang-tidy.
+        flags = tuple(word for word in words[1 : words.index("-o")] if word != "-Og")
         file = os.path.relpath(entry["file"])
         rules = tuple(folder / ".clang-tidy" for folder in Path(file).parents if (folder / ".clang-tidy").exists())
         settings[file] = Settings(entry["directory"], flags, rules)
