@@ -100,7 +100,7 @@ test_client() {
   [[ -f $source/requirements.txt ]] && settings=(--set "workers.env=[PYTHONPATH=$libraries]")
   [[ -f $source/package.json ]] && settings=(--set "workers.env=[NODE_PATH=$libraries/node_modules]")
   rm -rf "$results" && mkdir -p "$results" || return
-  "$1" test "$source/scenario.yaml" "${settings[@]}" --budget 10min --failures "$results/failures" \
+  "$1" test "$source/scenario.yaml" "${settings[@]}" --failures "$results/failures" \
     --json "$results/report.json" --html "$results/report.html" 2>&1 | tee "$results/report.txt"
   case ${PIPESTATUS[0]} in
     0) verdict=passed ;;
