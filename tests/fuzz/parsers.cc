@@ -86,7 +86,7 @@ void fuzz_kafka(std::string_view bytes) {
     const auto frames = conversation.read(head % 2 == 1, piece);
     if (!frames) return;
     for (const real::Frame& frame : *frames) {
-      // The start of a TLS handshake is handed on at once, so that the run can end with advice.
+      // The start of a TLS handshake is forwarded at once, so that the run can end with advice.
       CHECK(frame.bytes.size() >= 8 || frame.exchange.api == "TLS handshake", "a frame has no header");
       CHECK(stream.starts_with(frame.bytes), "a frame differs from its stream");
       stream.erase(0, frame.bytes.size());

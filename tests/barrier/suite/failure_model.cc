@@ -33,9 +33,9 @@ TEST(FailureModel, four_nodes_fail_four_times_as_often_as_one) {
 
 /// In a cycle that outlasts any wait, the phase is the time to the next failure.
 TEST(FailureModel, the_chance_of_a_further_failure_is_that_of_the_distribution) {
-  const auto wait = [](const scenarios::Scenario& scenario, double chance) {
+  const auto wait = [](const scenarios::Scenario& scenario, double draw) {
     constexpr double kCycle = 1e5;
-    return scenarios::FailureModel(scenario).phase(chance, kCycle) * kCycle;
+    return scenarios::FailureModel(scenario).phase(draw, kCycle) * kCycle;
   };
   EXPECT_NEAR(wait(scenario_with(1000_s), 1 - std::exp(-0.1)), 100, 0.01);
   const double scale = 1000 / std::tgamma(1 + 1 / 0.7);
