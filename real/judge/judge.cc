@@ -222,7 +222,12 @@ Result<CheckedData> check_data(const OutputJudge& experiment, const Calls& calls
 std::optional<Obstacle> final_obstacle(const Record& record, const Activity& activity) {
   const Ending& ending = record.ending;
   if (ending.caught_up != Time::never()) return std::nullopt;
-  if (std::optional<Obstacle> found = obstacle_to_end(activity, ending.survey, ending.healed)) return found;
+  std::optional<Obstacle> latest = obstacle_to_end(activity, ending.survey, ending.healed);
+  if (latest && latest->of_kafka) return latest;
+  // A rebalance that begins after the last survey would make a healthy worker look stalled.
+  const Activity surveyed = Activity::replay(record, ending.survey.at);
+  if (std::optional<Obstacle> found = obstacle_to_end(surveyed, ending.survey, ending.healed)) return found;
+  if (latest) return latest;
   Time last_result;
   for (const Stream& stream : record.streams)
     for (const StoredRecord& each : stream.records)

@@ -33,14 +33,15 @@ Activity::Activity(const RecordHeader& header)
   for (const std::string& name : header.preloaded) inputs_.erase(name);
 }
 
-Activity Activity::replay(const Record& record) {
+Activity Activity::replay(const Record& record, Time until) {
   Activity activity(record.header);
   auto event = record.events.begin();
   for (const Exchange& exchange : record.exchanges) {
+    if (exchange.at > until) break;
     for (; event != record.events.end() && event->at <= exchange.at; ++event) activity.apply(*event);
     activity.apply(exchange);
   }
-  for (; event != record.events.end(); ++event) activity.apply(*event);
+  for (; event != record.events.end() && event->at <= until; ++event) activity.apply(*event);
   return activity;
 }
 

@@ -60,8 +60,8 @@ class Activity {
   };
 
   explicit Activity(const RecordHeader& header);
-  /// The activity at the end of `record`.
-  static Activity replay(const Record& record);
+  /// The activity at `until`, which by default is the end of `record`.
+  static Activity replay(const Record& record, Time until = Time::never());
 
   /// In the order of time.
   void apply(const ProcessEvent& event);

@@ -81,6 +81,10 @@ class RecordTest(unittest.TestCase):
         self.assertEqual(self.judged(1, "stalled")["outcome"], "not_converged")
         self.assertRegex(self.text, "worker-1 has not rejoined .* orders/2 and orders/3.* waiting for the lock")
 
+    def test_a_rebalance_after_the_last_survey_does_not_blame_the_healthy_worker(self):
+        self.assertEqual(self.judged(1, "late-rebalance")["outcome"], "not_converged")
+        self.assertRegex(self.text, r"did not catch up: worker-2 [^.]*orders/0 and orders/1")
+
     def test_a_stall_that_delays_nearly_every_result_counts_as_recovery_time(self):
         entries = entries_of("early-stall")
         entries[0]["header"]["scenario"] += "  recovery_time: {max: 60s}\n"
