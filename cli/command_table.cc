@@ -127,7 +127,8 @@ void describe_replay(CLI::App& replay, Request& request, OptionTexts& texts) {
       "  wavetank replay wavetank-failures/shop-seed-7.yaml --until 4.5s\n"
       "\n"
       "Exit codes:\n"
-      "  0 done   2 usage error or invalid scenario   6 the run ended before --until was reached");
+      "  0 done   1 an application failed   2 usage error or invalid scenario\n  6 the run ended before --until was "
+      "reached");
 }
 
 void describe_reading(CLI::App& validate, CLI::App& list, CLI::App& explain, CLI::App& diff, Request& request,

@@ -136,7 +136,7 @@ LimitCheck check_limit(const Limit& limit, const Sample& sample) {
   if (needed <= check.have) return check;
   check.kind = LimitCheck::Kind::kUndecided;
   check.needed = needed;
-  check.reason += fmt::format("; have {} recoveries, need {}", check.have, needed);
+  check.reason += fmt::format("; have {} {}, need {}", check.have, check.have == 1 ? "recovery" : "recoveries", needed);
   return check;
 }
 
