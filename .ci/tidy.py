@@ -1,13 +1,15 @@
 #!/usr/bin/env python3
 """Runs clang-tidy over sources in large groups, and caches clean results.
 
-usage: .ci/tidy.py BUILD_FOLDER JOBS FILE.cc...
+usage: .ci/tidy.py [--since COMMIT] BUILD_FOLDER JOBS FILE.cc...
 
 clang-tidy matches every check against all included headers, precompiled or not, which takes several seconds even for an
 empty source. So sources are joined, across folders. The flags are those of BUILD_FOLDER/compile_commands.json. A file
 stays clean while its text, its headers from this tree, its flags, .clang-tidy and clang-tidy itself stay the same.
+--since names a commit that passed, and skips the sources whose text, headers and rules are still those of that commit.
 """
 
+import argparse
 import concurrent.futures
 import functools
 import hashlib
@@ -80,16 +82,34 @@ def includes_of(file: str) -> list[str]:
     return [os.path.normpath(header) for header in candidates if os.path.exists(header)]
 
 
-def cache_entry(file: str, settings: Settings, version: str) -> Path:
-    """The file that exists if the source was found clean. Another clone has the same name for it."""
+def inputs_of(file: str, settings: Settings) -> list[str]:
+    """The files of this tree on which the findings in a source depend."""
     inputs, waiting = {file}, [file]
     while waiting:
         headers = set(includes_of(waiting.pop())) - inputs
         inputs |= headers
         waiting += headers
+    return [*map(str, settings.rules), *sorted(inputs)]
+
+
+def unchanged_since(commit: str) -> set[str]:
+    """The files that are as in the commit. Empty if git does not have it, as in a shallow clone or an archive."""
+
+    def listed(*command: str) -> set[str]:
+        names = subprocess.check_output(["git", *command, "--name-only", commit], text=True, stderr=subprocess.DEVNULL)
+        return set(names.splitlines())
+
+    try:
+        return listed("ls-tree", "-r") - listed("diff", "--relative")
+    except (OSError, subprocess.CalledProcessError):
+        return set()
+
+
+def cache_entry(file: str, settings: Settings, version: str) -> Path:
+    """The file that exists if the source was found clean. Another clone has the same name for it."""
     flags = [flag.replace(os.getcwd(), "") for flag in settings.flags]
     digest = hashlib.sha256(repr((version, flags, file)).encode())
-    for name in [*map(str, settings.rules), *sorted(inputs)]:
+    for name in inputs_of(file, settings):
         digest.update(text_of(name).encode())
     return CACHE / digest.hexdigest()
 
@@ -165,7 +185,7 @@ def check(group: list[str], settings: Settings, build: Path) -> list[Finding]:
     return findings + check(group[half:], settings, build)
 
 
-def main(build: Path, jobs: int, files: list[str]) -> int:
+def main(build: Path, jobs: int, files: list[str], since: str | None) -> int:
     settings = settings_by_source(build)
     unknown = [file for file in files if file not in settings]
     if unknown:
@@ -173,7 +193,8 @@ def main(build: Path, jobs: int, files: list[str]) -> int:
     version = subprocess.run(["clang-tidy", "--version"], capture_output=True, text=True, check=True).stdout
     CACHE.mkdir(parents=True, exist_ok=True)
     entries = {file: cache_entry(file, settings[file], version) for file in files}
-    changed = [file for file in files if not entries[file].exists()]
+    same = unchanged_since(since) if since else set()
+    changed = [file for file in files if not (entries[file].exists() or same >= set(inputs_of(file, settings[file])))]
     groups = groups_of(changed, settings)
     printed: set[str] = set()  # several groups report the same finding in a header
     with concurrent.futures.ThreadPoolExecutor(jobs) as pool:
@@ -192,4 +213,9 @@ def main(build: Path, jobs: int, files: list[str]) -> int:
 
 
 if __name__ == "__main__":
-    sys.exit(main(Path(sys.argv[1]), int(sys.argv[2]), sys.argv[3:]))
+    parser = argparse.ArgumentParser()
+    parser.add_argument("--since")
+    parser.add_argument("build", type=Path)
+    parser.add_argument("jobs", type=int)
+    parser.add_argument("files", nargs="+")
+    sys.exit(main(**vars(parser.parse_args())))
