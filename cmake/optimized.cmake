@@ -10,6 +10,8 @@ endif()
 
 set(profile ${PROJECT_BINARY_DIR}/profile)
 get_property(busy_modules GLOBAL PROPERTY wavetank_busy_modules)
+# The training does not reach the supervisor, and link-time optimisation does not see the symbols of its assembly code.
+list(REMOVE_ITEM busy_modules supervisor)
 
 # wavetank_second_build(NAME OPTION...): the program wavetank-NAME, whose busy units are compiled with the options.
 function(wavetank_second_build name)
