@@ -17,11 +17,11 @@ as_user "$wavetank" test --check
 
 # The budget ends within the standard set of faults, which is inconclusive.
 status=0
-as_user "$wavetank" test --input orders=/try/orders.jsonl --records 300 --unique id --budget 2min --html report.html \
+as_user "$wavetank" test --input orders=/try/orders.jsonl --records 1200 --unique id --budget 3min --html report.html \
   -- java -cp '/try/java/build/classes:/try/java/build/dependency/*' Payments >/tmp/test.txt 2>&1 || status=$?
 cat /tmp/test.txt
 ((status == 6))
-grep -F 'payments: 300 results, exactly once' /tmp/test.txt
+grep -F 'payments: 1200 results, exactly once' /tmp/test.txt
 grep -E 'injected [1-9][0-9]* fault' /tmp/test.txt
 test -s /user/report.html
 
