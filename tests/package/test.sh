@@ -28,4 +28,4 @@ test -s /user/report.html
 # In virtual time, two runs of one seed have the same digest.
 printf 'faults:\n  - {at: 3s, kill: worker-1, restart_after: 1s}\n' >>/user/wavetank-test.yaml
 as_user "$wavetank" test wavetank-test.yaml --deterministic --check-determinism 100% | tee /tmp/test.txt
-grep -E 'Replay +exact' /tmp/test.txt
+paste -sd ' ' /tmp/test.txt | grep -oF 'A replay of 1 run had the same digest'
