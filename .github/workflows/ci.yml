@@ -15,6 +15,7 @@ jobs:
     steps:
       - run: apt-get update && apt-get install --yes --no-install-recommends git ca-certificates
       - uses: actions/checkout@v4
+        with: {fetch-depth: 0}  # lint compares the sources with those of an earlier commit
       - run: git config --global --add safe.directory "$PWD"
       # Compiled objects, and sources that were found clean.
       - uses: actions/cache@v4
