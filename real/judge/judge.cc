@@ -19,7 +19,6 @@
 #include "real/judge/flink_account.h"
 #include "real/judge/strict.h"
 #include "real/progress/exits.h"
-#include "real/progress/obstacles.h"
 #include "scenarios/run/accounting_check.h"
 #include "scenarios/run/assessment.h"
 #include "scenarios/run/standard_checks.h"
@@ -217,6 +216,24 @@ Result<CheckedData> check_data(const OutputJudge& experiment, const Calls& calls
   return data;
 }
 
+/// Kafka accepts a member's commit for any partition. If it replaces the owner's, the owner only seems stalled.
+Obstacle blame_overwritten_offset(const Record& record, const Obstacle& stall) {
+  for (const GroupOffset& last : record.ending.survey.offsets) {
+    std::optional<int32_t> generation;  // in which the owner sent a higher offset
+    for (const Exchange& commit : record.exchanges)
+      for (const PartitionEntry& entry : commit.partitions) {
+        if (commit.reply || !commit.api.ends_with("OffsetCommit") || commit.group != last.group) break;
+        if (TopicPartition{entry.topic, entry.partition} != last.partition || commit.epoch < 0) continue;
+        if (commit.client == stall.node && entry.offset > last.offset) generation = commit.epoch;
+        if (commit.client == stall.node || entry.offset != last.offset || commit.epoch != generation) continue;
+        const std::string text = fmt::format("{} set back the committed offset of {}, which it does not own",
+                                             record.header.nodes[commit.client].name, partition_name(last.partition));
+        return {text, commit.client, /*of_kafka=*/false, /*only_commits=*/true};
+      }
+  }
+  return stall;
+}
+
 }  // namespace
 
 std::optional<Obstacle> final_obstacle(const Record& record, const Activity& activity) {
@@ -226,7 +243,8 @@ std::optional<Obstacle> final_obstacle(const Record& record, const Activity& act
   if (latest && latest->of_kafka) return latest;
   // A rebalance that begins after the last survey would make a healthy worker look stalled.
   const Activity surveyed = Activity::replay(record, ending.survey.at);
-  if (std::optional<Obstacle> found = obstacle_to_end(surveyed, ending.survey, ending.healed)) return found;
+  if (std::optional<Obstacle> found = obstacle_to_end(surveyed, ending.survey, ending.healed))
+    return found->only_commits ? blame_overwritten_offset(record, *found) : *found;
   if (latest) return latest;
   Time last_result;
   for (const Stream& stream : record.streams)

@@ -85,6 +85,11 @@ class RecordTest(unittest.TestCase):
         self.assertEqual(self.judged(1, "late-rebalance")["outcome"], "not_converged")
         self.assertRegex(self.text, r"did not catch up: worker-2 [^.]*orders/0 and orders/1")
 
+    def test_an_overwritten_offset_does_not_blame_the_owner_of_the_partition(self):
+        self.assertEqual(self.judged(1, "overwritten-offset")["outcome"], "not_converged")
+        self.assertRegex(self.text, "did not catch up: worker-2 set back the committed offset of orders/[01]")
+        self.assertNotIn("worker-1 has stalled", self.text)
+
     def test_a_stall_that_delays_nearly_every_result_counts_as_recovery_time(self):
         entries = entries_of("early-stall")
         entries[0]["header"]["scenario"] += "  recovery_time: {max: 60s}\n"
