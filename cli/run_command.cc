@@ -28,7 +28,6 @@
 #include "reports/terminal.h"
 #include "reports/verdict.h"
 #include "scenarios/run/run.h"
-#include "scenarios/suite/pool.h"
 #include "scenarios/suite/retrial.h"
 #include "scenarios/suite/suite.h"
 #include "scenarios/suite/worst_phase.h"

@@ -20,7 +20,6 @@
 #include "env/program_name.h"
 #include "reports/terminal.h"
 #include "scenarios/search/places.h"
-#include "scenarios/search/sweep.h"
 #include "scenarios/text/real_section.h"
 #include "wavetank/option.h"
 #include "wavetank/system.h"

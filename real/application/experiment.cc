@@ -14,7 +14,6 @@
 #include "real/application/sample.h"
 #include "real/application/schemas.h"
 #include "real/application/stores.h"
-#include "real/application/validation.h"
 #include "real/application/verdict.h"
 #include "real/flink/cluster.h"
 #include "real/flink/installation.h"

@@ -1,8 +1,6 @@
 // The endpoint runs on the loop, behind the relay.
 #include "real/application/http_endpoint.h"
 
-#include "real/application/http_session.h"
-
 namespace wavetank::real {
 namespace {
 

@@ -3,7 +3,6 @@
 #include "real/cause/calls.h"
 
 #include <algorithm>
-#include <map>
 
 #include "real/kafka/batches.h"
 

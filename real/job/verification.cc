@@ -9,7 +9,6 @@
 #include "real/host/sandbox.h"
 #include "real/job/guarantee.h"
 #include "systems/pipeline/guarantee.h"
-#include "systems/pipeline/machines.h"
 #include "systems/pipeline/spec.h"
 #include "verify/job/job_input.h"
 #include "verify/sources/duckdb.h"

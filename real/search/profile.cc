@@ -1,7 +1,6 @@
 // Timeouts are read from the requests, and periods are measured.
 #include "real/search/profile.h"
 
-#include <algorithm>
 #include <cmath>
 #include <cstdlib>
 #include <set>

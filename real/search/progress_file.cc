@@ -15,7 +15,6 @@
 #include "io/output_file.h"
 #include "io/programs.h"
 #include "real/application/spec.h"
-#include "real/kafka/installation.h"
 #include "scenarios/text/reader.h"
 #include "scenarios/unconfirmed.h"
 #include "wavetank/hash.h"
