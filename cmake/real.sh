@@ -95,12 +95,9 @@ client_version() {
 
 # test_client PROGRAM NAME: sets `verdict`, and fails only if the test gave none.
 test_client() {
-  local source=examples/clients/$2 results=build/clients/$2 libraries=../../../build/client-libraries/$2 settings=()
-  # Set in the scenario, and not exported, so that a reproducer finds the libraries too.
-  [[ -f $source/requirements.txt ]] && settings=(--set "workers.env=[PYTHONPATH=$libraries]")
-  [[ -f $source/package.json ]] && settings=(--set "workers.env=[NODE_PATH=$libraries/node_modules]")
+  local source=examples/clients/$2 results=build/clients/$2
   rm -rf "$results" && mkdir -p "$results" || return
-  "$1" test "$source/scenario.yaml" "${settings[@]}" --failures "$results/failures" \
+  "$1" test "$source/scenario.yaml" --failures "$results/failures" \
     --json "$results/report.json" --html "$results/report.html" 2>&1 | tee "$results/report.txt"
   case ${PIPESTATUS[0]} in
     0) verdict=passed ;;
@@ -126,11 +123,13 @@ test_clients() {
   ((${#names[@]})) || mapfile -t names < <(client_names)
   for name in "${names[@]}"; do
     verdict="not tested"
+    local -x PYTHONPATH=$PWD/build/client-libraries/$name NODE_PATH=$PWD/build/client-libraries/$name/node_modules
     build_client "$name" && step "testing $name" test_client "$program" "$name" || status=1
     [[ $verdict != failed ]] || step "confirming its failure" confirm_failures "$program" "$name" || status=1
     lines+=("$(printf '  %-16s %-8s %s' "$name" "$(client_version "$name")" "$verdict")")
   done
-  say "" "${lines[@]}" "" "Reports and reproducers: build/clients/NAME"
+  say "" "${lines[@]}" "" "Reports and reproducers: build/clients/NAME" \
+    "A reproducer needs PYTHONPATH or NODE_PATH to name its libraries, which are in $PWD/build/client-libraries."
   return "$status"
 }
 
