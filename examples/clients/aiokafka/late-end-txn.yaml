@@ -1,0 +1,37 @@
+# A failure that docs/clients.md describes. Repeat it with: wavetank test late-end-txn.yaml --deterministic --seeds 10
+version: 1
+name: aiokafka-late-end-txn
+summary: "An EndTxn arrives after its own retry."
+system: application
+workers: {command: [python3, aiokafka_payments.py], count: 2}
+inputs:
+  orders: {file: ../orders.jsonl, partitions: 4, records: 1200, unique: id, key: customer, rate: 200/s}
+outputs:
+  payments: {guarantee: exactly_once}
+faults:
+  - id: hold
+    on:
+      message: EndTxn
+      by: workers
+      since: 2s
+    hold:
+      link: "here -> brokers"
+      type: EndTxn
+      nth: 1
+      disconnect: true
+    for: 14s
+    until:
+      message: transaction.next-write
+      to: workers
+  - id: slow
+    on:
+      message: transaction.next-write
+      to: workers
+      since: 1500ms
+    delay:
+      link: "brokers -> here"
+      type: ProduceResponse
+      first: 1
+      add: 100ms
+    for: 500ms
+    must_touch: false
