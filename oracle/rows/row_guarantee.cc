@@ -9,7 +9,7 @@
 namespace wavetank::oracle {
 namespace {
 
-using Rows = std::span<const OutputRow>;
+using RowSpan = std::span<const OutputRow>;
 using MismatchKind = RowMismatch::Kind;
 
 bool by_cell(const OutputRow& a, const OutputRow& b) { return cell_of(a) < cell_of(b); }
@@ -33,15 +33,15 @@ void for_each_cell(const OutputEvidence& output, Judge judge) {
     };
     const size_t e_end = end(expected, e);
     const size_t c_end = end(committed, c);
-    judge(Rows(expected).subspan(e, e_end - e), Rows(committed).subspan(c, c_end - c));
+    judge(RowSpan(expected).subspan(e, e_end - e), RowSpan(committed).subspan(c, c_end - c));
     e = e_end;
     c = c_end;
   }
 }
 
-bool contains(Rows rows, const OutputRow& row) { return std::find(rows.begin(), rows.end(), row) != rows.end(); }
+bool contains(RowSpan rows, const OutputRow& row) { return std::find(rows.begin(), rows.end(), row) != rows.end(); }
 
-uint64_t content_of(Rows rows) {
+uint64_t content_of(RowSpan rows) {
   uint64_t sum = 0;
   for (const OutputRow& row : rows) sum += row.fingerprint;
   return sum;
@@ -51,7 +51,7 @@ class AtLeastOnce {
  public:
   explicit AtLeastOnce(const OutputEvidence& output) : output_(output) {}
 
-  void judge(Rows expected, Rows committed) {
+  void judge(RowSpan expected, RowSpan committed) {
     for (const OutputRow& row : expected)
       if (!contains(committed, row)) judge_without(row, expected, committed);
   }
@@ -59,7 +59,7 @@ class AtLeastOnce {
 
  private:
   /// `row` itself is not there: something that holds its content may be.
-  void judge_without(const OutputRow& row, Rows expected, Rows committed) {
+  void judge_without(const OutputRow& row, RowSpan expected, RowSpan committed) {
     RowMismatch worst{MismatchKind::kMissing, row};
     bool undecided = false;
     if (content_of(committed) == content_of(expected) && committed.size() > expected.size()) return;
@@ -83,7 +83,7 @@ class AtMostOnce {
  public:
   explicit AtMostOnce(const OutputEvidence& output) : output_(output) {}
 
-  void judge(Rows expected, Rows committed) {
+  void judge(RowSpan expected, RowSpan committed) {
     std::vector<OutputRow> open(expected.begin(), expected.end());
     std::vector<OutputRow> others;
     for (const OutputRow& row : committed) {
@@ -125,7 +125,7 @@ OutputEvidence last_rows(const OutputEvidence& output) {
   OutputEvidence last;
   last.name_record = output.name_record;
   last.difference_of = output.difference_of;
-  for_each_cell(output, [&](Rows expected, Rows committed) {
+  for_each_cell(output, [&](RowSpan expected, RowSpan committed) {
     // Equal rows overwrite each other.
     std::vector<OutputRow> distinct;
     for (const OutputRow& row : expected)
@@ -186,13 +186,13 @@ GuaranteeBreach compare_upsert(const OutputEvidence& output) {
 
 GuaranteeBreach compare_at_least_once(const OutputEvidence& output) {
   AtLeastOnce oracle(output);
-  for_each_cell(output, [&](Rows expected, Rows committed) { oracle.judge(expected, committed); });
+  for_each_cell(output, [&](RowSpan expected, RowSpan committed) { oracle.judge(expected, committed); });
   return std::move(oracle.breach);
 }
 
 GuaranteeBreach compare_at_most_once(const OutputEvidence& output) {
   AtMostOnce oracle(output);
-  for_each_cell(output, [&](Rows expected, Rows committed) { oracle.judge(expected, committed); });
+  for_each_cell(output, [&](RowSpan expected, RowSpan committed) { oracle.judge(expected, committed); });
   return std::move(oracle.breach);
 }
 
