@@ -1,6 +1,6 @@
 # Proves that every planted defect is caught: runs wavetank-NAME on the scenario that its patch names, and demands
 # that the invariants it names are violated there (or that the run is not deterministic) while the healthy program holds. teeth.py BUILD [NAME…].
-# teeth.py --sample prints the names of those that CI checks.
+# teeth.py --sample prints the names of those that `./dev teeth --some` checks.
 import concurrent.futures
 import json
 import os
