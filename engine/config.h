@@ -227,6 +227,7 @@ struct EngineConfig {
   bool growing_timeouts = true;          ///< checkpoint and deployment timeouts double after each expiry
   uint32_t standby_workers = 0;          ///< so many of the workers load each completed snapshot and run no tasks
   bool local_recovery = false;           ///< a task that restarts in its previous slot restores from a local copy
+  Duration rpc_timeout = {};             ///< a checkpoint is aborted if its trigger is not answered by then; 0: never
 
   /// Whether barriers may overtake buffered records, which the checkpoint then stores.
   bool unaligned() const { return protocol == "unaligned"; }

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <string>
+#include <vector>
 
 #include "wavetank/codec.h"
 
@@ -31,14 +32,23 @@ struct OutputLatency {
   std::string cause = {};  ///< why the slowest result waited; "" for the normal wait for the next commit
 };
 
+/// The longest output gap between the start of one fault and the end of its recovery.
+struct FaultGap {
+  std::string fault;  ///< its id in the ledger
+  Duration length;
+  bool censored = false;  ///< `length` is a lower bound
+};
+
 /// What a reader of the committed output sees.
 struct ConsumerView {
   OutputGap longest_gap;
   OutputLatency latency;
+  std::vector<FaultGap> fault_gaps = {};  ///< only of a simulated run; empty in results of releases up to 0.4
 };
 
 BOOST_DESCRIBE_STRUCT(OutputGap, (), (began, length, censored, cause, sink))
 BOOST_DESCRIBE_STRUCT(OutputLatency, (), (results, p50, p99, max, censored, p50_censored, p99_censored, cause))
-BOOST_DESCRIBE_STRUCT(ConsumerView, (), (longest_gap, latency))
+BOOST_DESCRIBE_STRUCT(FaultGap, (), (fault, length, censored))
+BOOST_DESCRIBE_STRUCT(ConsumerView, (), (longest_gap, latency, fault_gaps))
 
 }  // namespace wavetank::faults

@@ -37,6 +37,8 @@ struct Episode {
   /// Of `phases.catch_up`: the sources had caught up, but nothing was committed. Only in an outage of several failures.
   Duration without_commit = {};
   bool outlasted_input = false;  ///< the job caught up only after its input had ended; censored or projected
+  /// Results were held back for longer than the measured recovery explains (cross_check.h). It is then also censored.
+  bool understated = false;
   Duration total() const { return ended - began; }
   /// Whether there was anything to recover from: a restart, or time without the progress of the baseline. Results hold
   /// no other episodes, so that every limit, quantile and sum is over the same ones.
@@ -78,7 +80,8 @@ struct LedgerEntry {
 
 BOOST_DESCRIBE_STRUCT(RecoveryPhases, (), (detect, elect, restart, wait_for_slots, restore, replay, catch_up))
 BOOST_DESCRIBE_STRUCT(Episode, (),
-                      (faults, began, ended, censored, disturbance, attempts, phases, without_commit, outlasted_input))
+                      (faults, began, ended, censored, disturbance, attempts, phases, without_commit, outlasted_input,
+                       understated))
 BOOST_DESCRIBE_STRUCT(LedgerEntry, (), (id, kind, started, ended, first_effect, start, end, touched, idle, what))
 
 }  // namespace wavetank::faults

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <map>
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -67,6 +68,14 @@ struct RecoveryOptions {
   bool commits_expected = false;  ///< the system reports its commits, even if this run has none
   /// Times in which restarted units are behind, however far the other units are ahead. The run is not level in them.
   std::vector<Interval> lagging = {};
+  /// The ids of the shutdowns that take effect with their signal, and not only with the exit of their processes.
+  std::vector<std::string> signals = {};
+};
+
+/// Results that took longer than they do without faults.
+struct HeldResults {
+  Interval wait;     ///< from when the oldest was due until it could be read
+  Duration allowed;  ///< the part of the wait that needs no recovery to explain it
 };
 
 /// Every recovery in a run, in order of time, in O(n log f) for n events of both runs and f faults.

@@ -33,6 +33,33 @@ struct ChangedSetting {
   std::vector<std::string> failures = {};  ///< the ids of those that can show what the change costs
   bool weaker = false;                     ///< it weakens a guarantee
   std::string untestable = {};             ///< why no trial can show that it is harmless; "": one can
+  std::string before = {};                 ///< as a scenario writes it; "": unset
+  std::string now = {};
+  std::string real = {};   ///< the real system's name; "": it has none
+  std::string doubt = {};  ///< why the change stayed untested; "": it was decided
+};
+
+/// A key of a linked file, or a setting of the scenario itself, that was added, removed or changed.
+struct ChangedKey {
+  enum class Kind : uint8_t { kSimulated, kHarmless, kUntested, kAccepted };
+  BOOST_DESCRIBE_NESTED_ENUM(Kind, kSimulated, kHarmless, kUntested, kAccepted)
+
+  std::string key;                         ///< as its file spells it
+  std::string file = {};                   ///< "": the scenario or `--set` has the setting
+  uint32_t line = 0;                       ///< 0: it was removed, or is not known
+  std::optional<std::string> before = {};  ///< none: unset
+  std::optional<std::string> now = {};
+  Kind kind = Kind::kSimulated;
+  std::string reason = {};                 ///< for that kind: "label"
+  std::vector<std::string> settings = {};  ///< the scenario keys that changed with it
+  std::string accept = {};                 ///< the item of `expect.accept` that accepts this change
+};
+
+/// One fault of a scenario, before and now. Each time is the longest over the seeds.
+struct FaultChange {
+  std::string id;
+  std::string title = {};                  ///< "a crash of worker-3"
+  std::vector<FigureChange> figures = {};  ///< "recovery", "output_gap", "losses", "duplicates"
 };
 
 /// A failure that depends on a changed setting, simulated with the baseline's settings and with the current ones.
@@ -72,6 +99,9 @@ struct ScenarioComparison {
   std::vector<FailureTrial> trials = {};
   std::vector<std::string> untested = {};      ///< what makes the comparison inconclusive, a line each
   std::vector<std::string> not_compared = {};  ///< what an older baseline leaves open; it does not affect the verdict
+  std::vector<ChangedKey> changed_keys = {};
+  std::vector<FaultChange> faults = {};
+  std::string remedy = {};  ///< undoes the changes that a regression can be due to; "": there is none
 };
 
 /// Two results side by side.
@@ -100,12 +130,14 @@ double chance_of_failures(uint64_t failing, uint64_t runs, uint64_t all_failing,
 
 BOOST_DESCRIBE_STRUCT(FigureChange, (), (figure, unit, before, now, change))
 BOOST_DESCRIBE_STRUCT(ChangedLine, (), (file, line, text))
-BOOST_DESCRIBE_STRUCT(ChangedSetting, (), (key, text, failures, weaker, untestable))
+BOOST_DESCRIBE_STRUCT(ChangedSetting, (), (key, text, failures, weaker, untestable, before, now, real, doubt))
+BOOST_DESCRIBE_STRUCT(ChangedKey, (), (key, file, line, before, now, kind, reason, settings, accept))
+BOOST_DESCRIBE_STRUCT(FaultChange, (), (id, title, figures))
 BOOST_DESCRIBE_STRUCT(FailureTrial, (), (id, title, runs, figures, regression, doubt, command))
 BOOST_DESCRIBE_STRUCT(ScenarioComparison, (),
                       (name, path, presence, runs_before, runs, failing_before, failing, newly_failing_seeds,
                        mended_seeds, same_digest, recovery, regressions, improvements, changed, figures, changed_lines,
-                       changed_settings, trials, untested, not_compared, legacy_recovery))
+                       changed_settings, trials, untested, not_compared, legacy_recovery, changed_keys, faults, remedy))
 BOOST_DESCRIBE_STRUCT(Comparison, (),
                       (build_before, build, settings_before, noise_floor, scenarios, regressed, missing,
                        seconds_a_year_before, seconds_a_year))

@@ -1,9 +1,10 @@
-// LinkedSetting: a value that a scenario takes from a real system's file.
+// What a scenario takes from a real system's files, and what these files contain.
 #pragma once
 
 #include <boost/describe.hpp>
 #include <cstdint>
 #include <string>
+#include <vector>
 
 namespace wavetank::scenarios {
 
@@ -14,5 +15,20 @@ struct LinkedSetting {
   uint32_t line = 0;  ///< 0: the file does not set it, so the real system's default applies
 };
 BOOST_DESCRIBE_STRUCT(LinkedSetting, (), (key, value, file, line))
+
+/// One key of a linked file, as a result records it for a later comparison. No member contains a secret.
+struct LinkedKey {
+  std::string name;  ///< "state.checkpoints.dir", "spec.taskManager.resource.memory"
+  std::string file = {};
+  uint32_t line = 0;
+  std::string value = {};       ///< as it may be printed
+  std::string normalized = {};  ///< equal for values that differ only in their notation or in a secret
+  std::string critical = {};    ///< the part of the value that can affect fault tolerance; "": none can
+  std::string category = {};    ///< "resources", "label"
+  std::string scope = {};       ///< the resource or document of the file that has the key; "": the file has only one
+  std::vector<std::string> settings = {};  ///< the scenario keys that simulate this value; empty: none does
+  bool hidden = false;                     ///< `value` is a placeholder
+};
+BOOST_DESCRIBE_STRUCT(LinkedKey, (), (name, file, line, value, normalized, critical, category, scope, settings, hidden))
 
 }  // namespace wavetank::scenarios

@@ -127,8 +127,11 @@ struct RealRun {
   std::vector<ProcessExit> exits = {};
   uint32_t repeats = 0;  ///< runs of the same plan, this one included; 0: it was not repeated
   uint32_t failed_repeats = 0;
-  bool deterministic = false;  ///< it ran in virtual time, and the run has a digest
-  bool exact = false;          ///< a replay had the same digest
+  bool deterministic = false;                   ///< it ran in virtual time, and the run has a digest
+  bool exact = false;                           ///< a replay had the same digest
+  bool minimal_environment = false;             ///< the programs had fixed variables, user and paths
+  std::vector<std::string> host = {};           ///< what the run took from its machine, each as "HASH KIND NAME"
+  std::vector<std::string> unknown_calls = {};  ///< the system calls that virtual time answered with ENOSYS
 };
 
 BOOST_DESCRIBE_STRUCT(LogLine, (), (at, text))
@@ -144,6 +147,7 @@ BOOST_DESCRIBE_STRUCT(RealSearch, (),
                       (scenario, faults, limits, runs, parallel_runs, orders, standard_time, found_after))
 BOOST_DESCRIBE_STRUCT(RealRun, (),
                       (began_unix_ms, kafka_version, logs, prediction, record, clients, longest_stall, parallel_runs,
-                       cause, exits, repeats, failed_repeats, deterministic, exact))
+                       cause, exits, repeats, failed_repeats, deterministic, exact, minimal_environment, host,
+                       unknown_calls))
 
 }  // namespace wavetank::scenarios

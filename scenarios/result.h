@@ -153,7 +153,7 @@ struct ReachedDifference {
 };
 
 /// Recovery times are comparable only between results with the same RunResult::recovery_rule.
-inline constexpr uint32_t kRecoveryRule = 1;
+inline constexpr uint32_t kRecoveryRule = 2;
 
 struct RunResult {
   std::string scenario;  ///< its name
@@ -316,6 +316,11 @@ struct ScenarioResult {
   std::vector<LinkedSetting> linked_settings = {};
   /// None: not recorded, as by releases up to 0.3 and by commands other than a simulated `run`.
   std::optional<std::vector<GatedSetting>> gated_settings = {};
+  /// Nobody named the seeds, so the suite ran as many as the time limits needed.
+  bool automatic_seeds = false;
+  /// None: not recorded, as by releases up to 0.4 and wherever `gated_settings` is not.
+  std::optional<std::vector<LinkedKey>> linked_keys = {};
+  std::vector<std::string> accepted = {};  ///< `expect.accept`; recorded with `linked_keys`
 };
 
 /// Which program found something.
@@ -476,7 +481,8 @@ BOOST_DESCRIBE_STRUCT(ScenarioResult, (),
                        expected_violations, invariants, faults, recovery, limits, recovery_limit, stated_failures, text,
                        late_expected, failed_over_suite, complete, consumer, caveats, system, counters, without_effect,
                        accounting, differences, limited_counts, no_delivery_expected, guarantees, searched, subject,
-                       phases_tried, usual_failure, linked_settings, gated_settings))
+                       phases_tried, usual_failure, linked_settings, gated_settings, linked_keys, accepted,
+                       automatic_seeds))
 BOOST_DESCRIBE_STRUCT(Build, (), (version, identity))
 BOOST_DESCRIBE_STRUCT(FaultMeeting, (), (kind, phase))
 BOOST_DESCRIBE_STRUCT(UnmetEvent, (), (event, setting))

@@ -105,9 +105,11 @@ struct Expectations {
 struct Reproduction {
   std::string build;  ///< "" : this is no kept failure
   uint64_t seed = 0;
-  std::string digest;                 ///< 32 hexadecimal digits; "" : the run crashed, or had faults that never came
-  std::vector<std::string> violated;  ///< invariants; none: the run crashed
-  std::string mode = {};              ///< "deterministic": real programs in virtual time; "": a simulation
+  std::string digest;                  ///< 32 hexadecimal digits; "" : the run crashed, or had faults that never came
+  std::vector<std::string> violated;   ///< invariants; none: the run crashed
+  std::string mode = {};               ///< "deterministic": real programs in virtual time; "": a simulation
+  std::string environment = {};        ///< "minimal": the programs had fixed variables, user and paths; "": the user's
+  std::vector<std::string> host = {};  ///< as RealRun::host
   friend bool operator==(const Reproduction&, const Reproduction&) = default;
 };
 
@@ -118,6 +120,7 @@ struct Scenario {
   std::string name;
   std::string summary;
   std::vector<std::string> tags;
+  std::optional<uint32_t> seeds;  ///< how many `run` takes unless the command names seeds; none: as the limits need
   /// Features of the real job that this scenario leaves out, one phrase each. Every run reports them.
   std::vector<std::string> not_simulated;
   /// Settings of the real job that could change the verdict and that the model lacks. Each begins with its name, up to
@@ -126,6 +129,7 @@ struct Scenario {
   std::vector<std::string> ruled_out;          ///< names of differences that the real job's configuration excludes
   std::vector<std::string> guessed;            ///< dotted keys whose values are guesses
   std::vector<LinkedSetting> linked_settings;  ///< what the files of `settings_from` say
+  std::vector<LinkedKey> linked_keys;          ///< every key of those files
   SystemValue system;
   ClusterSpec cluster;
   faults::FaultPlan faults;

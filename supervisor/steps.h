@@ -19,13 +19,23 @@ struct Step {
 };
 BOOST_DESCRIBE_STRUCT(Step, (), (at_ns, subject, action, data))
 
+/// A program's first use of a system call that the supervisor does not know, and answers with ENOSYS.
+struct UnknownCall {
+  int64_t unix_ms = 0;
+  std::string program;
+  std::string name;
+};
+BOOST_DESCRIBE_STRUCT(UnknownCall, (), (unix_ms, program, name))
+
 struct Trace {
   std::string digest;
   uint64_t count = 0;
   std::vector<Step> steps;  ///< only with Options::keep_steps
   std::vector<std::string> names;
+  std::vector<UnknownCall> unknown_calls = {};
+  std::vector<std::string> host_files = {};  ///< the absolute paths outside /dev, /proc and /sys that programs opened
 };
-BOOST_DESCRIBE_STRUCT(Trace, (), (digest, count, steps, names))
+BOOST_DESCRIBE_STRUCT(Trace, (), (digest, count, steps, names, unknown_calls, host_files))
 
 /// Describes the first step that differs between two runs that kept their steps; "" if none does.
 std::string first_difference(const Trace& first, const Trace& second);

@@ -38,11 +38,13 @@ struct TuneOptions {
   bool longest = false;               ///< `--longest`
   bool all_figures = false;           ///< `--json`: also simulate for figures that the answer does not need
   uint64_t seed = 1;
-  Duration budget = 300_s;  ///< wall time after which no further world starts
-  uint64_t most_runs = 0;   ///< 0: no limit; else worlds, in place of the time
+  Duration budget = 300_s;     ///< wall time after which no further world starts
+  uint64_t most_runs = 0;      ///< 0: no limit; else worlds, in place of the time
+  bool until_decided = false;  ///< `--until-decided`: the budget limits only the runs that the decision can do without
   uint32_t jobs = 1;
   std::string worlds;                                ///< a folder where what worlds have told is kept; "": nowhere
   std::string program;                               ///< names the build, where worlds are kept
+  std::vector<std::string> further_arguments;        ///< that a printed `tune` command repeats: "--budget", "90s"
   const volatile std::sig_atomic_t* stop = nullptr;  ///< set by a signal handler
 };
 

@@ -9,7 +9,7 @@
 namespace wavetank::engine {
 
 /// Why a checkpoint was aborted. The first three count against tolerable_failures, as in Flink.
-enum class AbortReason : uint8_t { kExpired, kDeclined, kStoreFailed, kJobRestarted, kSubsumed };
+enum class AbortReason : uint8_t { kExpired, kDeclined, kStoreFailed, kJobRestarted, kSubsumed, kTriggerTimedOut };
 
 namespace events {
 

@@ -107,6 +107,7 @@ struct ApplicationSpec {
   Duration settle = 2_s;
   std::optional<Duration> output_gap;
   faults::LatencyLimits latency;
+  std::string date = {};  ///< the first day of virtual time; "": the default
 
   std::vector<ProgramSpec> all_programs() const {
     return programs.empty() && !flink.given() ? std::vector{workers} : programs;

@@ -8,6 +8,7 @@
 #include <filesystem>
 #include <functional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "real/world/abandon.h"
@@ -22,6 +23,8 @@ struct Sandbox {
   uid_t user = 0;                ///< outside the sandbox
   gid_t group = 0;
   int broker_namespace = -1;  ///< as in SandboxOptions
+  /// Folders of the host that the programs reach by another path: first the host's, then theirs.
+  std::vector<std::pair<std::string, std::string>> moved_folders = {};
 };
 
 struct SandboxOptions {

@@ -36,7 +36,7 @@ bool change(scenarios::Scenario& scenario, std::string_view own_setting) {
 
 /// Only the measured side.
 std::vector<scenarios::PredictedFigure> figures_of(const scenarios::RunResult& run) {
-  const auto [gap, latency] = run.consumer.value_or(faults::ConsumerView{});
+  const auto [gap, latency, fault_gaps] = run.consumer.value_or(faults::ConsumerView{});
   Duration recovery;
   for (const faults::Episode& episode : run.episodes) recovery = std::max(recovery, episode.total());
   std::vector<scenarios::PredictedFigure> figures{

@@ -115,10 +115,19 @@ struct DiskEvent {
   Time at;
   NodeId node = kNoNode;
   Kind kind = Kind::kWrites;
-  std::string file;        ///< relative to the run's folder: "shared/out.jsonl"
-  Time since = {};         ///< of the first lost change; otherwise as `at`
-  uint64_t bytes = 0;      ///< that were lost; 0: the file's new name was lost
-  std::string error = {};  ///< "ENOSPC"
+  std::string file;         ///< relative to the run's folder: "shared/out.jsonl"
+  Time since = {};          ///< of the first lost change; otherwise as `at`
+  uint64_t bytes = 0;       ///< that were lost; 0: the file's new name was lost
+  std::string error = {};   ///< "ENOSPC"
+  std::string undone = {};  ///< of kLost: "deletion" or "truncation"; "": a write or a new name
+};
+
+/// A program's first use of a system call that virtual time does not know, and answers with ENOSYS.
+struct UnknownCall {
+  Time at;
+  std::string program;
+  std::string name;
+  bool usual = false;  ///< the fault-free runs made it too
 };
 
 struct RecordedNode {
@@ -251,6 +260,7 @@ struct RecordHeader {
   std::string flink_version = {};                   ///< "": Wavetank has started no Flink cluster
   Duration checkpoint_interval = {};                ///< of its job
   std::vector<std::string> replaced_settings = {};  ///< of that job's configuration
+  std::vector<UnknownCall> unknown_calls = {};
 };
 
 struct TimeSpan {
@@ -301,7 +311,8 @@ BOOST_DESCRIBE_STRUCT(Exchange, (),
                        client_id, group, member, transaction, epoch, producer_id, producer_epoch, error, partitions,
                        forgotten, assignment, fields))
 BOOST_DESCRIBE_STRUCT(ProcessEvent, (), (at, node, kind, text))
-BOOST_DESCRIBE_STRUCT(DiskEvent, (), (at, node, kind, file, since, bytes, error))
+BOOST_DESCRIBE_STRUCT(DiskEvent, (), (at, node, kind, file, since, bytes, error, undone))
+BOOST_DESCRIBE_STRUCT(UnknownCall, (), (at, program, name, usual))
 BOOST_DESCRIBE_STRUCT(RecordedNode, (), (name, role, announces, in_pipeline, passive))
 BOOST_DESCRIBE_STRUCT(InputRequest, (), (number, server, began, ended))
 BOOST_DESCRIBE_STRUCT(InputEntry, (),
@@ -321,7 +332,7 @@ BOOST_DESCRIBE_STRUCT(TopicSchema, (), (topic, text))
 BOOST_DESCRIBE_STRUCT(RecordHeader, (),
                       (scenario, path, seed, kafka_version, began_unix_ms, query, nodes, inputs, parallel_runs,
                        longest_stall, strict, schemas, digest, preloaded, flink_version, checkpoint_interval,
-                       replaced_settings))
+                       replaced_settings, unknown_calls))
 BOOST_DESCRIBE_STRUCT(TimeSpan, (), (from, to))
 BOOST_DESCRIBE_STRUCT(FaultOutcome, (), (ledger, disrupted, lanes))
 BOOST_DESCRIBE_STRUCT(Record, (), (header, input, streams, events, exchanges, faults, ending, logs, hops, disks))

@@ -22,10 +22,12 @@ struct RealOptions {
   bool relay_services = false;  ///< also those whose port the scenario does not name, and even if no fault needs it
   StrictOutputs strict = {};
   Platform platform = on_host;
-  bool combinations = true;    ///< false: a search ends after the standard set
-  bool deterministic = false;  ///< the platform runs in virtual time
-  bool keep_steps = false;     ///< so that a replay can name the first step that differs
-  bool whole_logs = false;     ///< in the record, in place of their last lines
+  bool combinations = true;                   ///< false: a search ends after the standard set
+  bool deterministic = false;                 ///< the platform runs in virtual time
+  bool keep_steps = false;                    ///< so that a replay can name the first step that differs
+  bool whole_logs = false;                    ///< in the record, in place of their last lines
+  bool minimal_environment = false;           ///< in virtual time, the programs get fixed variables, user and paths
+  std::vector<std::string> usual_calls = {};  ///< the unknown system calls that the fault-free runs made
 };
 
 /// Abandons the run if it cannot start, or if the application fails before any fault.

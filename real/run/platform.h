@@ -15,6 +15,7 @@
 namespace wavetank::real {
 
 class VirtualMachines;
+struct MinimalEnvironment;
 
 /// It serves one run, and its loop must not run after that.
 struct World {
@@ -31,11 +32,13 @@ struct WorldOrder {
   SandboxOptions sandbox;
   Roster roster;
   const KafkaInstallation& kafka;
-  uint64_t seed = 1;                   ///< for a world that has randomness of its own
-  supervisor::Trace* trace = nullptr;  ///< a deterministic world writes its digest there
-  bool keep_steps = false;             ///< and also its steps
-  std::string plain_broker = {};       ///< the properties of the only Kafka server, if no fault hits it
-  bool disk_faults = false;            ///< as has_disk_faults()
+  uint64_t seed = 1;                            ///< for a world that has randomness of its own
+  supervisor::Trace* trace = nullptr;           ///< a deterministic world writes its digest there
+  bool keep_steps = false;                      ///< and also its steps
+  std::string plain_broker = {};                ///< the properties of the only Kafka server, if no fault hits it
+  bool disk_faults = false;                     ///< as has_disk_faults()
+  std::string date = {};                        ///< as in Setup
+  const MinimalEnvironment* minimal = nullptr;  ///< null: the programs inherit the user's environment
 };
 
 using WorldWork = std::function<Bytes(const World&)>;

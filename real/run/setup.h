@@ -95,6 +95,7 @@ struct Setup {
   std::vector<RequestSetup> requests = {};
   Duration preload_settle = {};  ///< for so long, the application must not have advanced in a preloaded input
   std::optional<FlinkFacts> flink = {};
+  std::string date = {};  ///< the first day of virtual time, as "2027-01-15"; "": the default
 
   void drop_other_headers(StoredRecord& result) const {
     std::erase_if(result.headers, [&](const auto& each) { return std::ranges::count(headers, each.name) == 0; });

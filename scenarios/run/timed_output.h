@@ -20,6 +20,7 @@ struct TimedRecoveries {
   std::vector<faults::Episode> episodes = {};
   std::optional<Duration> stays_slower_by = {};  ///< as in RunResult
   Duration look_ahead = {};  ///< the episodes depend on the fault-free run for this long after their end
+  std::vector<faults::HeldResults> held = {};  ///< for the cross-check of the episodes
 };
 
 /// An Instance derives from this class too, if it knows when each of its results was due.

@@ -18,6 +18,12 @@ using RunOne = std::function<RunResult(const Scenario&, uint64_t seed)>;
 /// As run_group(): returns once per scenario, each time in another process.
 using RunGroup = std::function<RunResult(const std::vector<const Scenario*>&, uint64_t seed)>;
 
+/// The seeds of one scenario.
+struct SeedPlan {
+  std::vector<uint64_t> seeds;
+  bool automatic = false;  ///< the suite adds seeds while a time limit is within their reach
+};
+
 struct SuiteOptions {
   std::vector<uint64_t> seeds = {1};
   /// Not empty: of each scenario only these seeds, a choice from which nothing follows for the others.
@@ -44,6 +50,7 @@ struct SuiteOptions {
   std::function<ScenarioResult(const Scenario&)> asked_of;
   Time last_start = Time::never();         ///< by wall_clock(): no run starts later
   std::optional<Duration> cpu_limit = {};  ///< of a run; none: default_timeout()
+  std::vector<SeedPlan> seed_plans = {};   ///< not empty: one for each scenario, in place of `seeds`
 };
 
 /// Told of a suite's course, in the suite's own process; as it is, it heeds nothing.

@@ -27,6 +27,7 @@ struct RealFiles {
   std::vector<std::string> not_simulated;
   std::vector<std::string> unresolved;
   std::vector<std::string> warnings;
+  std::vector<LinkedKey> keys = {};
 };
 
 /// The items of `settings_from`.
@@ -61,6 +62,7 @@ struct RealFileReport {
   std::vector<Problem> problems;
   std::vector<Problem> notes;
   std::vector<LinkedSetting> settings = {};  ///< those that took effect
+  std::vector<LinkedKey> keys = {};
 };
 
 /// Replaces `settings_from` in the merged tree by the settings of those files, which are appended to `sources` without

@@ -39,6 +39,7 @@ struct RealSpec {
   Duration restart_delay = 1_s;
   Duration settle = 2_s;
   bool predict = true;
+  std::string date = {};  ///< the first day of virtual time; "": the default
 };
 
 const OptionTable& real_options();

@@ -48,7 +48,8 @@ struct MetricKind {
   std::string_view sentence;
   unsigned needs;
   double (*of)(const MetricInputs&);
-  uint32_t percent = 0;  ///< of a quantile over recoveries; else 0
+  uint32_t percent = 0;    ///< of a quantile over recoveries; else 0
+  bool worst_run = false;  ///< it is a maximum over runs, which further runs cannot lower
 };
 /// All metrics, in the order of Values.
 std::span<const MetricKind> metric_kinds();

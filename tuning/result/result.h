@@ -94,7 +94,8 @@ struct Parameter {
   std::string key;  ///< "engine.checkpoint.interval"
   Unit unit = Unit::kNumber;
   bool logarithmic = false;
-  bool named = false;  ///< values are texts without an order
+  bool named = false;         ///< values are texts without an order
+  std::string user_key = {};  ///< in the user's own configuration: "execution.checkpointing.interval"; "": `key`
 };
 
 struct CurvePoint {
@@ -148,6 +149,25 @@ struct Recommendation {
   std::vector<std::string> configuration = {};  ///< for a system other than Flink: a heading, then lines to paste
 };
 
+/// The outcome of a tuning, with which its reports open.
+struct Decision {
+  enum class Kind : uint8_t {
+    kNotStated,   ///< the file is from a release without this member
+    kDecided,     ///< the recommended setting is confirmed, and meets every limit
+    kUndecided,   ///< `command` decides it
+    kNoneFound,   ///< no candidate that was tried can be recommended
+    kImpossible,  ///< no interval can meet the limits, whether it was tried or not
+  };
+  BOOST_DESCRIBE_NESTED_ENUM(Kind, kNotStated, kDecided, kUndecided, kNoneFound, kImpossible)
+  Kind kind = Kind::kNotStated;
+  std::string headline;                   ///< "execution.checkpointing.interval: 30s", or why there is no value
+  std::vector<std::string> reasons = {};  ///< sentences
+  std::vector<std::string> lines = {};    ///< to paste into the user's configuration
+  std::string next_step = {};             ///< introduces `lines` or `command`; a whole sentence without them
+  std::string command = {};               ///< a shell command; "" if there is none
+  std::vector<std::string> caveats = {};  ///< those of Tuning::notes that even a short report shows
+};
+
 /// Everything `wavetank tune` found.
 struct Tuning {
   std::string scenario;  ///< its name
@@ -176,6 +196,7 @@ struct Tuning {
   std::vector<std::string> answer = {};   ///< the two or three sentences with which reports begin
   std::optional<Candidate> current = {};  ///< the scenario as it is, with the seeds of `recommendation.fresh`
   bool longest = false;  ///< the recommendation is the largest value that meets the limits, whatever its objective
+  Decision decision = {};
 };
 
 /// A figure in its unit, for people: "2.1 %", "18.2 s", "40.1 kB"; "–" if it was not measured.
@@ -200,7 +221,7 @@ BOOST_DESCRIBE_STRUCT(LimitCheck, (), (text, kind, reason, have, needed, figure,
 BOOST_DESCRIBE_STRUCT(Candidate, (),
                       (values, with, positions, fate, trouble, metrics, objective, behind, indistinguishable, pareto,
                        limits, runs, failures, current, fault_free_commands, failure_commands, overruled))
-BOOST_DESCRIBE_STRUCT(Parameter, (), (key, unit, logarithmic, named))
+BOOST_DESCRIBE_STRUCT(Parameter, (), (key, unit, logarithmic, named, user_key))
 BOOST_DESCRIBE_STRUCT(CurvePoint, (), (position, value))
 BOOST_DESCRIBE_STRUCT(ClosedForms, (),
                       (applicable, checkpoint_cost, mtbf, restart, young, daly, exact, curve, partings))
@@ -209,10 +230,11 @@ BOOST_DESCRIBE_STRUCT(Calibration, (), (figure, unit, measured, simulated, far))
 BOOST_DESCRIBE_STRUCT(Recommendation, (),
                       (given, candidate, fresh, separated, words, choice, quicker, engine_lines, flink_lines,
                        flink_version, configuration))
+BOOST_DESCRIBE_STRUCT(Decision, (), (kind, headline, reasons, lines, next_step, command, caveats))
 BOOST_DESCRIBE_STRUCT(Tuning, (),
                       (scenario, path, summary, date, seed, settings, parameters, objective, objective_unit, limits,
                        failure_model, candidates, recommendation, closed_forms, sensitivity, sensitivity_method,
                        calibration, notes, runs, wall_time, interrupted, budget_spent, pause_model, answer, current,
-                       longest))
+                       longest, decision))
 
 }  // namespace wavetank::tuning

@@ -119,6 +119,8 @@ std::string_view name_of(AbortReason reason) {
       return "subsumed";
     case AbortReason::kJobRestarted:
       return "job-restarted";
+    case AbortReason::kTriggerTimedOut:
+      return "trigger-timed-out";
   }
   return {};
 }

@@ -6,6 +6,7 @@
 #include <span>
 #include <string>
 
+#include "faults/finding.h"
 #include "faults/history.h"
 #include "systems/pipeline/checks/consumer_evidence.h"
 #include "systems/pipeline/checks/result_clock.h"
@@ -39,6 +40,7 @@ struct JobCourse {
   std::function<std::span<const engine::Record>(const engine::Record& result)> rows_in_update = {};
   SinkWrites writes = SinkWrites::kAtOnce;
   bool reopens_windows = false;  ///< a replay emits closed windows again, with only the replayed records
+  std::span<const faults::Episode> recoveries = {};  ///< set by the harness, for ConsumerView::fault_gaps
 };
 
 /// The output gaps and latencies of all sinks, as observed up to `until`; docs/results.md defines them. The world need
