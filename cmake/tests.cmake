@@ -56,6 +56,11 @@ endif()
 wavetank_tests(real USES real)
 wavetank_tests(cli USES program)
 
+# `./dev test FOLDER` builds only FOLDER_test. These folders also have tests that run the program.
+foreach(name barrier systems cli)
+  add_dependencies(${name}_test wavetank)
+endforeach()
+
 # tests/cli/*_test.py and tests/cli/*.sh drive the program, whose path is their first argument.
 file(GLOB programs CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tests/cli/*_test.py)
 foreach(program ${programs})
