@@ -29,8 +29,9 @@ void add_shard(CLI::App& command, std::string& shard) {
 
 void describe_run(CLI::App& run, Request& request, OptionTexts& texts) {
   add_choice(run, request);
-  add_text(run, "--seed", texts.seed, "S", "Run with this seed (default: 1)");
-  add_text(run, "--seeds", texts.seeds, "N|A..B", "Run with seeds 1 to N, or with a range of seeds");
+  add_text(run, "--seed", texts.seed, "S", "Run with this seed only");
+  add_text(run, "--seeds", texts.seeds, "N|A..B",
+           "Run with seeds 1 to N, or with a range of seeds (default: 3 to 10 for a time limit, otherwise 1)");
   add_text(run, "--failed", request.failed, "FILE",
            "Rerun the failures in this --json results file, with the same --set values");
   add_jobs(run, request, "Number of parallel runs (default: one per CPU)");
@@ -39,7 +40,7 @@ void describe_run(CLI::App& run, Request& request, OptionTexts& texts) {
   run.add_flag(
       "--usual-failures", request.usual_failures,
       "In place of the scenario's faults, run the usual failures of its system, such as a crash, a silent machine and "
-      "a deploy, and compare each with the limits (default seeds: 2)");
+      "a deploy, and compare each with the limits (at least two seeds each)");
   run.add_option("--only", request.only_failures, "With --usual-failures: run only these, such as crash,deploy")
       ->type_name("ID,...")
       ->delimiter(',')

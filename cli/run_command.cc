@@ -10,6 +10,7 @@
 #include "cli/build.h"
 #include "cli/commands.h"
 #include "cli/date.h"
+#include "cli/default_seeds.h"
 #include "cli/documents.h"
 #include "cli/failure_folder.h"
 #include "cli/gate_trials.h"
@@ -58,10 +59,7 @@ scenarios::SuiteOptions suite_options(const Request& request, const scenarios::R
 
 /// What shows one run from near makes no sense of several, which is said on standard error.
 bool takes_one_run(const Request& request, const Plan& plan) {
-  const char* option = !request.trace.empty()                ? "--trace"
-                       : !request.rows.empty()               ? "--rows"
-                       : wants_document(request, "perfetto") ? "--perfetto"
-                                                             : nullptr;
+  const char* const option = single_run_option(request);
   if (!option) return true;
   if (!plan.kept_failures.empty()) {
     print_error("{} needs a single run; for this reproducer, add --seed {}", option,
@@ -101,8 +99,7 @@ int run_scenarios(const Request& request) {
   if (!std::ranges::all_of(plan.scenarios, fits_in_memory)) return kUsageError;
   print_warnings(request, plan);
   const bool alone = plan.runs == 1 && plan.kept_failures.empty();
-  if (plan.chosen_seeds.empty() && !plan.scenarios.empty() && (request.seeds_given || !alone))
-    print_seeds(request.seeds);
+  if (plan.chosen_seeds.empty() && !plan.scenarios.empty() && request.seeds_given) print_seeds(request.seeds);
 
   reports::TerminalOptions terminal_options = terminal_options_of(request);
   terminal_options.place_of = [&](const scenarios::RunResult& run, const faults::Finding& finding) {
@@ -123,6 +120,7 @@ int run_scenarios(const Request& request) {
   if (const std::string complaint = shrinker.understand(); !complaint.empty())
     return usage_failure("--shrink: {}", complaint);
   RunWatcher watcher(request, terminal_options);
+  if (alone) watcher.name_no_failures();
   FailureFolder failures(request, plan.settings);
   scenarios::SuiteOptions options = suite_options(request, run_options);
   options.settings = plan.settings;
@@ -140,7 +138,12 @@ int run_scenarios(const Request& request) {
   const scenarios::RunOne run_one = run_files.run_one(run_options);
   scenarios::SuiteResult suite;
   suite.settings = plan.settings;
-  if (!plan.scenarios.empty()) suite = scenarios::run_suite(plan.scenarios, options, run_one, watcher);
+  if (!plan.scenarios.empty()) {
+    scenarios::SuiteOptions seeded = options;
+    choose_default_seeds(request, plan.scenarios, *baseline ? &**baseline : nullptr, seeded);
+    options.seeds = seeded.seeds;
+    suite = scenarios::run_suite(plan.scenarios, seeded, run_one, watcher);
+  }
   scenarios::check_worst_phases(plan.scenarios, options, suite, &watcher);
   name_usual_failures(suite);
   if (!plan.kept_failures.empty() && !suite.interrupted)
@@ -160,7 +163,7 @@ int run_scenarios(const Request& request) {
   std::optional<reports::Comparison> comparison;
   if (*baseline) comparison = compare_and_try(**baseline, suite, options, request.report.noise_floor);
   const reports::Contents contents{suite, comparison ? &*comparison : nullptr};
-  const bool one_result = alone && suite.runs.size() == 1;
+  const bool one_result = alone && suite.planned == 1 && suite.runs.size() == 1;
   say(one_result ? reports::render_run(contents, terminal_options) : reports::render_suite(contents, terminal_options),
       columns(request));
   const bool told = request.format != OutputFormat::kGithub || tell_github(contents);

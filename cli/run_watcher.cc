@@ -26,7 +26,7 @@ void RunWatcher::run_finished(const scenarios::Scenario& /*scenario*/, const sce
                               uint64_t finished, uint64_t planned) {
   failing_ += failing;
   // The only run there is will be told in a moment.
-  if (failing && planned != 1 && (failing_ <= kNamedFailures || request_.verbose)) {
+  if (failing && names_failures_ && planned != 1 && (failing_ <= kNamedFailures || request_.verbose)) {
     progress_.clear();
     named_ = true;
     say(reports::render_failure_line(result, options_), columns(request_));

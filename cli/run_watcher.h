@@ -17,6 +17,8 @@ class RunWatcher final : public scenarios::SuiteObserver {
   void run_finished(const scenarios::Scenario& scenario, const scenarios::RunResult& result, bool failing,
                     uint64_t finished, uint64_t planned) override;
   void tick(uint64_t finished, uint64_t planned) override;
+  /// For a single scenario, whose answer names the failing seeds a moment later.
+  void name_no_failures() { names_failures_ = false; }
   void clear() { progress_.clear(); }
   /// An empty line between the names of failures and the report.
   void end();
@@ -27,6 +29,7 @@ class RunWatcher final : public scenarios::SuiteObserver {
   reports::Progress progress_;
   Time began_;
   uint64_t failing_ = 0;
+  bool names_failures_ = true;
   bool named_ = false;
 };
 

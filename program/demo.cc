@@ -8,6 +8,7 @@
 #include "reports/page/page.h"
 #include "reports/terminal.h"
 #include "reports/verdict.h"
+#include "scenarios/suite/seed_plan.h"
 #include "scenarios/suite/suite.h"
 #include "scenarios/suite/worst_phase.h"
 #include "systems/built_in.h"
@@ -22,7 +23,9 @@ namespace {
 
 scenarios::SuiteResult run_demo_scenario(const scenarios::Scenario& scenario) {
   const scenarios::RunOptions run_options{.fault_free = scenarios::FaultFreeExtent::kWhole};
-  const scenarios::SuiteOptions options{.jobs = processors(), .run_group = run_group_with(run_options)};
+  const scenarios::SuiteOptions options{.jobs = processors(),
+                                        .run_group = run_group_with(run_options),
+                                        .seed_plans = {scenarios::default_seeds(scenario)}};
   scenarios::SuiteObserver observer;
   scenarios::SuiteResult suite = scenarios::run_suite({scenario}, options, run_one_with(run_options), observer);
   scenarios::check_worst_phases({scenario}, options, suite, &observer);
@@ -37,7 +40,7 @@ int run_demo(const char* scenario, const char* report) {
   if (!read.scenario) return usage_failure("{}", scenarios::render(read.problems));
   const scenarios::SuiteResult suite = run_demo_scenario(*read.scenario);
   const reports::Contents contents{suite};
-  say(reports::render_run(contents, terminal_options_of({})), columns({}));
+  say(reports::render_suite(contents, terminal_options_of({})), columns({}));
   return write_or_complain(report, reports::suite_page(contents)) ? reports::verdict_of(contents).exit_code
                                                                   : kOwnFailure;
 }

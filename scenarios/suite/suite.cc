@@ -16,6 +16,7 @@
 #include "scenarios/suite/pool.h"
 #include "scenarios/suite/run_limits.h"
 #include "scenarios/suite/run_queue.h"
+#include "scenarios/suite/seed_plan.h"
 #include "scenarios/suite/verdict.h"
 #include "wavetank/hash.h"
 
@@ -83,10 +84,9 @@ std::string difference_between(const RunResult& run, const RunResult& repetition
 }
 
 /// Seeds chosen because they failed are no sample of recovery times.
-Scenario without_quantile_limits(Scenario scenario) {
-  RecoveryLimits& limits = scenario.expect.recovery_time;
-  limits.p50 = limits.p90 = limits.p99 = std::nullopt;
-  return scenario;
+ScenarioResult without_quantile_limits(ScenarioResult asked) {
+  asked.limits.clear();
+  return asked;
 }
 
 class Suite {
@@ -111,23 +111,40 @@ class Suite {
 
  private:
   void plan() {
+    places_.resize(scenarios_.size());
     for (size_t scenario = 0; scenario < scenarios_.size(); ++scenario) {
-      const size_t first = plan_.size();
-      bool any = false;
-      // With many seeds each shard has some of each scenario, and with one seed some scenarios.
+      // With many seeds each shard has some of each scenario, and with one seed some scenarios. Automatic seeds stay in
+      // one shard, because their results decide whether more follow.
       uint64_t number = scenario;
-      for (const uint64_t seed : seeds_of(scenario)) {
-        if (number++ % options_.shards != options_.shard - 1) continue;
-        Planned& planned = plan_.emplace_back();
-        planned.scenario = scenario;
-        planned.seed = seed;
-        const uint64_t draw = mix64(seed ^ hash_name("check determinism/" + scenarios_[scenario].name));
-        planned.repeat = Random::scale(draw, 1'000'000'000) < options_.check_determinism.ppb;
-        any |= planned.repeat;
-      }
-      if (!any && options_.check_determinism.ppb > 0 && first < plan_.size()) plan_[first].repeat = true;
+      for (const uint64_t seed : seeds_of(scenario))
+        if ((is_automatic(scenario) ? number : number++) % options_.shards == options_.shard - 1) add(scenario, seed);
+      const std::vector<size_t>& places = places_[scenario];
+      const bool any = std::ranges::any_of(places, [&](size_t place) { return plan_[place].repeat; });
+      if (!any && options_.check_determinism.ppb > 0 && !places.empty()) plan_[places.front()].repeat = true;
     }
     enqueue();
+  }
+
+  void add(size_t scenario, uint64_t seed) {
+    places_[scenario].push_back(plan_.size());
+    Planned& planned = plan_.emplace_back();
+    planned.scenario = scenario;
+    planned.seed = seed;
+    const uint64_t draw = mix64(seed ^ hash_name("check determinism/" + scenarios_[scenario].name));
+    planned.repeat = Random::scale(draw, 1'000'000'000) < options_.check_determinism.ppb;
+  }
+
+  /// Plans the next round of automatic seeds once the previous one has ended. It invalidates references into `plan_`.
+  void add_further_seeds(size_t scenario) {
+    std::vector<const RunResult*> runs;
+    for (const size_t place : places_[scenario]) {
+      if (!plan_[place].finished) return;
+      runs.push_back(&plan_[place].result);
+    }
+    for (const uint64_t seed : further_seeds(scenarios_[scenario], runs)) {
+      tasks_.push_back(Task{plan_.size(), Step::kRun}.token());
+      add(scenario, seed);
+    }
   }
 
   /// Runs with a common past become neighbours, unless the order decides which runs are done.
@@ -152,7 +169,12 @@ class Suite {
   }
 
   const std::vector<uint64_t>& seeds_of(size_t scenario) const {
-    return options_.chosen_seeds.empty() ? options_.seeds : options_.chosen_seeds.at(scenario);
+    if (!options_.chosen_seeds.empty()) return options_.chosen_seeds.at(scenario);
+    return options_.seed_plans.empty() ? options_.seeds : options_.seed_plans.at(scenario).seeds;
+  }
+
+  bool is_automatic(size_t scenario) const {
+    return !options_.seed_plans.empty() && options_.seed_plans.at(scenario).automatic;
   }
 
   bool stopping() const { return options_.stop && *options_.stop; }
@@ -291,8 +313,13 @@ class Suite {
     ++finished_;
     if (failing && options_.keep_failure) planned.result.reproducer = options_.keep_failure(scenario, planned.result);
     observer_.run_finished(scenario, planned.result, failing, finished_, plan_.size());
-    if (plan_.size() == 1) return;
-    failing ? keep_first(planned) : keep_slowest(planned);
+    if (is_automatic(planned.scenario)) {
+      // These runs are few, so they stay as complete as the single run of a scenario without a time limit.
+      if (scenarios_.size() > 1 && !failing) planned.result.timeline = {};
+      add_further_seeds(planned.scenario);
+    } else if (plan_.size() > 1) {
+      failing ? keep_first(planned) : keep_slowest(planned);
+    }
   }
 
   /// Of failures that are alike the first by seed keep all that is known, whatever order they end in.
@@ -343,36 +370,37 @@ class Suite {
     suite.interrupted = interrupted_;
     suite.stopped_at_max_fail = finished_ < plan_.size() && !interrupted_;
     std::vector<size_t> begins;
-    std::vector<size_t> planned(scenarios_.size());
-    for (const Planned& one : plan_) ++planned[one.scenario];
-    for (size_t i = 0, scenario = 0; scenario < scenarios_.size(); ++scenario) {
+    for (const std::vector<size_t>& places : places_) {
       begins.push_back(suite.runs.size());
-      for (; i < plan_.size() && plan_[i].scenario == scenario; ++i)
-        if (plan_[i].finished || plan_[i].has_result) suite.runs.push_back(std::move(plan_[i].result));
+      for (const size_t place : places)
+        if (plan_[place].finished || plan_[place].has_result) suite.runs.push_back(std::move(plan_[place].result));
     }
     begins.push_back(suite.runs.size());
     for (size_t scenario = 0; scenario < scenarios_.size(); ++scenario) {
       std::vector<const RunResult*> runs;
       for (size_t i = begins[scenario]; i < begins[scenario + 1]; ++i) runs.push_back(&suite.runs[i]);
+      const bool complete = runs.size() == places_[scenario].size();
       if (options_.shards > 1) {
-        if (planned[scenario] > 0)
-          suite.scenarios.push_back(part_of(scenarios_[scenario], runs, runs.size() == planned[scenario]));
+        if (!places_[scenario].empty()) suite.scenarios.push_back(part_of(scenario, runs, complete));
       } else if (options_.chosen_seeds.empty())
-        suite.scenarios.push_back(judge(asked(scenarios_[scenario]), runs, runs.size() == options_.seeds.size()));
+        suite.scenarios.push_back(judge(asked(scenario), runs, complete));
       else
-        suite.scenarios.push_back(judge(asked(without_quantile_limits(scenarios_[scenario])), runs, false));
+        suite.scenarios.push_back(judge(without_quantile_limits(asked(scenario)), runs, false));
     }
     return suite;
   }
 
-  ScenarioResult asked(const Scenario& scenario) const {
-    return options_.asked_of ? options_.asked_of(scenario) : asked_of(scenario);
+  ScenarioResult asked(size_t scenario) const {
+    const Scenario& read = scenarios_[scenario];
+    ScenarioResult result = options_.asked_of ? options_.asked_of(read) : asked_of(read);
+    result.automatic_seeds |= is_automatic(scenario);
+    return result;
   }
 
   /// What only all runs together can say is asked, and not judged.
-  ScenarioResult part_of(const Scenario& scenario, const std::vector<const RunResult*>& runs, bool complete) const {
-    ScenarioResult part = judge(asked(without_quantile_limits(scenario)), runs, false);
-    part.limits = asked_of(scenario).limits;
+  ScenarioResult part_of(size_t scenario, const std::vector<const RunResult*>& runs, bool complete) const {
+    ScenarioResult part = judge(without_quantile_limits(asked(scenario)), runs, false);
+    part.limits = asked_of(scenarios_[scenario]).limits;
     part.complete = complete;
     return part;
   }
@@ -382,6 +410,7 @@ class Suite {
   const RunOne& run_one_;
   SuiteObserver& observer_;
   std::vector<Planned> plan_;
+  std::vector<std::vector<size_t>> places_;  // by scenario: its runs in `plan_`
   std::vector<std::optional<Digest>> keys_;  // by scenario, as common_past_key()
   RunQueue tasks_;
   std::map<size_t, size_t> slowest_;  // by scenario: the place of the run that keeps its depth

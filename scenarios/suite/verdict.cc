@@ -6,6 +6,7 @@
 #include <iterator>
 #include <optional>
 
+#include "env/counted.h"
 #include "scenarios/accounting.h"
 #include "scenarios/run/accounting_check.h"
 #include "scenarios/run/standard_checks.h"
@@ -93,18 +94,21 @@ bool was_hit_without_delay(const RunResult* run) {
   return run->episodes.empty() && finding != run->findings.end() && finding->verdict == faults::Verdict::kHolds;
 }
 
-std::vector<LimitVerdict> judge_limits(const std::vector<LimitVerdict>& asked, const RecoverySample& sample,
-                                       const Runs& runs) {
+/// A quantile is not judged on a sample that nobody chose for it, unless that sample decides it or exceeds the limit.
+std::vector<LimitVerdict> judge_limits(const ScenarioResult& asked, const RecoverySample& sample, const Runs& runs) {
   const uint64_t have =
       sample.independent() + static_cast<uint64_t>(std::ranges::count_if(runs, was_hit_without_delay));
   std::vector<LimitVerdict> verdicts;
-  for (const LimitVerdict& one : asked) {
+  for (const LimitVerdict& one : asked.limits) {
     LimitVerdict& verdict =
         verdicts.emplace_back(judge_limit(one.percent, one.limit, have, sample.independent_over(one.limit)));
-    if (runs.size() != 1) continue;
+    const bool lacks_seeds =
+        asked.automatic_seeds && verdict.verdict == LimitVerdict::Kind::kInconclusive && verdict.over == 0;
+    if (runs.size() != 1 && !lacks_seeds) continue;
     verdict.verdict = LimitVerdict::Kind::kNotJudged;
     verdict.summary =
-        fmt::format("not checked in a single run; it needs at least {} seeds", sample_needed(one.percent, 0));
+        fmt::format("not checked in {}; it needs at least {} seeds",
+                    runs.size() == 1 ? "a single run" : counted(runs.size(), "run"), sample_needed(one.percent, 0));
   }
   return verdicts;
 }
@@ -323,6 +327,7 @@ ScenarioResult judge(const ScenarioResult& asked, const Runs& runs, bool complet
   result.no_delivery_expected = asked.no_delivery_expected;
   result.guarantees = asked.guarantees;
   result.searched = asked.searched;
+  result.automatic_seeds = asked.automatic_seeds;
   result.usual_failure = asked.usual_failure;
   if (!result.searched) result.phases_tried = phases_tried(runs);
   result.runs = runs.size();
@@ -338,7 +343,7 @@ ScenarioResult judge(const ScenarioResult& asked, const Runs& runs, bool complet
   RecoverySample sample;
   for (const RunResult* run : runs) sample.add(*run);
   result.recovery = sample.statistics();
-  result.limits = judge_limits(asked.limits, sample, runs);
+  result.limits = judge_limits(asked, sample, runs);
   for (LimitVerdict& limit : result.limits)
     if (limit.verdict != LimitVerdict::Kind::kNotJudged && !runs.empty() && runs.front()->real &&
         runs.front()->real->deterministic) {

@@ -16,37 +16,12 @@
 #include "scenarios/remedies.h"
 #include "scenarios/run/phased_faults.h"
 #include "scenarios/run/run.h"
+#include "scenarios/suite/limited_times.h"
 #include "scenarios/suite/phases_tried.h"
 #include "wavetank/system.h"
 
 namespace wavetank::scenarios {
 namespace {
-
-struct LimitedTime {
-  std::string_view key;     ///< in `expect`
-  std::string_view figure;  ///< in words
-  Duration limit;
-  Duration measured;
-};
-
-std::vector<LimitedTime> limited_times(const ScenarioResult& scenario, const RunResult& run) {
-  std::vector<LimitedTime> times;
-  const auto add = [&](std::string_view key, std::string_view figure, std::optional<Duration> limit, Duration time) {
-    if (limit &&
-        !std::ranges::count(scenario.expected_violations, key.starts_with("latency") ? "latency" : "output-gap"))
-      times.push_back({key, figure, *limit, time});
-  };
-  if (scenario.recovery_limit)
-    times.push_back({"recovery_time.max", "recovery time", *scenario.recovery_limit,
-                     figure_of(run, Remedy::Figure::kRecoveryTime)});
-  if (!run.consumer) return times;
-  const Subject& limits = scenario.subject;
-  add("output_gap", "output gap", limits.output_gap_limit, run.consumer->longest_gap.length);
-  add("latency.max", "longest latency", limits.latency_max_limit, run.consumer->latency.max);
-  add("latency.p99", "p99 latency", limits.latency_p99_limit, run.consumer->latency.p99);
-  add("latency.p50", "median latency", limits.latency_p50_limit, run.consumer->latency.p50);
-  return times;
-}
 
 /// The counts that grow with the work that a fault rolls back, and have a limit.
 std::vector<std::pair<const AccountedCount*, uint64_t>> limited_counts_of(const ScenarioResult& scenario) {
@@ -272,6 +247,11 @@ bool run_next_phases(std::vector<PhaseSearch>& searches, const SuiteOptions& opt
 }
 
 }  // namespace
+
+bool needs_all_phases(const Scenario& scenario, const ScenarioResult& result, const RunResult& run) {
+  return run.phase && run.phase->varies && run.phase->worst &&
+         phase_margin(result, run, scenario.system->hints().timeout) < 0_s;
+}
 
 void check_worst_phases(const std::vector<Scenario>& scenarios, const SuiteOptions& options, SuiteResult& suite,
                         SuiteObserver* progress) {

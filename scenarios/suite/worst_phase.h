@@ -7,6 +7,10 @@
 
 namespace wavetank::scenarios {
 
+/// Whether `run` took the worst phase of a fault with `phase: any`, and another phase could carry a figure across its
+/// limit. Seeds 1 to 10 then cover the cycle.
+bool needs_all_phases(const Scenario& scenario, const ScenarioResult& result, const RunResult& run);
+
 /// `suite` is what run_suite() returned for `scenarios`. Where another phase could carry a figure across its
 /// limit, ten phases are tried and their maximum is judged. The further runs are not among the suite's runs;
 /// RunResult::phase of the run that came closest to a limit has their outcome. `progress` gets only ticks.

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 
+#include "env/limits.h"
 #include "faults/kafka_errors.h"
 #include "faults/load_faults.h"
 #include "scenarios/real_run.h"
@@ -102,6 +103,8 @@ void Reading::check_header() {
   if (scenario_.version != 1)
     report_at("version",
               fmt::format("unknown scenario format version {}; this build reads version 1", scenario_.version));
+  if (scenario_.seeds && (*scenario_.seeds == 0 || *scenario_.seeds > limits::kSeeds))
+    report_at("seeds", fmt::format("seeds must be between 1 and {}", limits::kSeeds));
   const std::string wrong = find("name") != nullptr ? wrong_with_scenario_name(scenario_.name) : std::string();
   const std::string nearest = as_scenario_name(scenario_.name);
   if (!wrong.empty()) report_at("name", "name: " + wrong, nearest.empty() ? nearest : "for example " + nearest);

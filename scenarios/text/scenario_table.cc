@@ -155,6 +155,9 @@ std::vector<Option> header_options(const SystemKind& kind) {
       settings_from_option(),
       secrets_from_option(),
       option("tags", &Scenario::tags, "Tags for selecting scenarios with `--tag`."),
+      option("seeds", &Scenario::seeds,
+             "`run` takes seeds 1 to this number, unless the command or a baseline names seeds. Without this key, a "
+             "scenario with a time limit runs three to ten seeds, and any other runs one."),
       option("not_simulated", &Scenario::not_simulated,
              "Features of the real job that this scenario leaves out. Every run reports them."),
       option("unresolved", &Scenario::unresolved,

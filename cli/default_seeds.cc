@@ -1,0 +1,59 @@
+// The baseline's seeds come first, then the scenario's own rule.
+#include "cli/default_seeds.h"
+
+#include <algorithm>
+#include <set>
+
+#include "cli/documents.h"
+#include "scenarios/suite/seed_plan.h"
+#include "scenarios/suite/verdict.h"
+
+namespace wavetank::cli {
+namespace {
+
+/// By name, because the baseline may come from another checkout. The path only tells equal names apart.
+const scenarios::ScenarioResult* in_baseline(const scenarios::SuiteResult* baseline,
+                                             const scenarios::Scenario& scenario) {
+  if (baseline == nullptr) return nullptr;
+  const scenarios::ScenarioResult* found = nullptr;
+  for (const scenarios::ScenarioResult& each : baseline->scenarios)
+    if (each.name == scenario.name && (found == nullptr || each.path == scenario.path)) found = &each;
+  return found;
+}
+
+std::vector<uint64_t> seeds_in_baseline(const scenarios::SuiteResult* baseline, const scenarios::Scenario& scenario) {
+  const scenarios::ScenarioResult* const earlier = in_baseline(baseline, scenario);
+  if (earlier == nullptr) return {};
+  std::set<uint64_t> seeds;
+  for (const scenarios::RunResult& run : baseline->runs)
+    if (run.scenario == earlier->name && run.path == earlier->path) seeds.insert(run.seed);
+  return {seeds.begin(), seeds.end()};
+}
+
+}  // namespace
+
+const char* single_run_option(const Request& request) {
+  if (!request.trace.empty()) return "--trace";
+  if (!request.rows.empty()) return "--rows";
+  return wants_document(request, "perfetto") ? "--perfetto" : nullptr;
+}
+
+void choose_default_seeds(const Request& request, const std::vector<scenarios::Scenario>& scenarios,
+                          const scenarios::SuiteResult* baseline, scenarios::SuiteOptions& options) {
+  if (request.seeds_given || single_run_option(request) != nullptr) return;
+  for (const scenarios::Scenario& scenario : scenarios) {
+    std::vector<uint64_t> seeds = seeds_in_baseline(baseline, scenario);
+    // The gate's own trials take `options.seeds`.
+    if (seeds.size() > options.seeds.size()) options.seeds = seeds;
+    options.seed_plans.push_back(seeds.empty() ? scenarios::default_seeds(scenario, request.seeds)
+                                               : scenarios::SeedPlan{std::move(seeds)});
+  }
+  options.asked_of = [baseline](const scenarios::Scenario& scenario) {
+    scenarios::ScenarioResult asked = scenarios::asked_of(scenario);
+    const scenarios::ScenarioResult* const earlier = in_baseline(baseline, scenario);
+    asked.automatic_seeds = earlier != nullptr && earlier->automatic_seeds;
+    return asked;
+  };
+}
+
+}  // namespace wavetank::cli

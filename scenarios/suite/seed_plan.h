@@ -1,0 +1,20 @@
+// How many seeds a simulation runs when the command names none. One seed says little about a time: the same job can
+// recover in 86 s with one seed and in 211 s with the next.
+#pragma once
+
+#include <cstdint>
+#include <vector>
+
+#include "scenarios/suite/suite.h"
+
+namespace wavetank::scenarios {
+
+/// A reproducer keeps its seed, and a scenario with the key `seeds` gets that many. Otherwise a scenario with a time
+/// limit starts with three automatic seeds, and any other gets `fallback`.
+SeedPlan default_seeds(const Scenario& scenario, const std::vector<uint64_t>& fallback = {1});
+
+/// The seeds to run after `runs`, which are those of seeds 1 to N. There are none after a failure, after ten seeds, or
+/// if no limit is within reach of the figures so far.
+std::vector<uint64_t> further_seeds(const Scenario& scenario, const std::vector<const RunResult*>& runs);
+
+}  // namespace wavetank::scenarios
