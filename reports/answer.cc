@@ -42,8 +42,7 @@ std::vector<std::string> time_clauses(const RunResult& run, const ScenarioResult
       clauses.push_back("the slowest result took " + length(latency.max, latency.censored > 0) +
                         limit(limits.latency_max_limit));
     else
-      clauses.push_back("the longest pause in the output was " + length(gap.length, gap.censored) +
-                        limit(limits.output_gap_limit));
+      clauses.push_back("the output gap was " + length(gap.length, gap.censored) + limit(limits.output_gap_limit));
   }
   if (const faults::Episode* const episode = slowest_episode(run))
     clauses.push_back(
@@ -54,23 +53,6 @@ std::vector<std::string> time_clauses(const RunResult& run, const ScenarioResult
                     for_people(episode->total()) +
                         (episode->outlasted_input ? " (a longer input measures it)" : limit(scenario.recovery_limit))));
   return clauses;
-}
-
-/// "" unless the run has checked it.
-std::string harmless_clause(const RunResult& run) {
-  const auto may_differ = [](const faults::Finding& each) {
-    return each.invariant == "at-least-once" && (each.verdict != Verdict::kHolds || each.doubled > 0);
-  };
-  if (run.real && !run.accounting && run.counts.late_records == 0 &&
-      has_verdict(run, "exactly-once", Verdict::kHolds) && std::ranges::none_of(run.findings, may_differ))
-    return "no result was lost, duplicated or wrong";
-  if (!run.accounting || run.accounting->pending > 0 || run.accounting->delivered == 0 ||
-      !has_verdict(run, "convergence", Verdict::kHolds))
-    return {};
-  if (has_verdict(run, "exactly-once", Verdict::kHolds)) return "no record was lost or duplicated";
-  const bool checked = run.counts.of_records ? has_verdict(run, "at-least-once", Verdict::kHolds)
-                                             : run.outcome == scenarios::Outcome::kHeld;
-  return checked ? fmt::format("no {} was lost", run.accounting->unit) : "";
 }
 
 std::string verdict_clause(const RunResult& run, const ScenarioResult& scenario) {
@@ -164,6 +146,32 @@ std::string basis_note(const scenarios::Subject& subject) {
   return parts.empty() ? "" : fmt::format("These figures rest on {}.", fmt::join(parts, " and on "));
 }
 
+std::string harmless_clause(const RunResult& run) {
+  const auto may_differ = [](const faults::Finding& each) {
+    return each.invariant == "at-least-once" && (each.verdict != Verdict::kHolds || each.doubled > 0);
+  };
+  if (run.real && !run.accounting && run.counts.late_records == 0 &&
+      has_verdict(run, "exactly-once", Verdict::kHolds) && std::ranges::none_of(run.findings, may_differ))
+    return "no result was lost, duplicated or wrong";
+  if (!run.accounting || run.accounting->pending > 0 || run.accounting->delivered == 0 ||
+      !has_verdict(run, "convergence", Verdict::kHolds))
+    return {};
+  if (has_verdict(run, "exactly-once", Verdict::kHolds)) return "no record was lost or duplicated";
+  const bool checked = run.counts.of_records ? has_verdict(run, "at-least-once", Verdict::kHolds)
+                                             : run.outcome == scenarios::Outcome::kHeld;
+  return checked ? fmt::format("no {} was lost", run.accounting->unit) : "";
+}
+
+std::string stays_slower_sentence(const RunResult& run) {
+  if (!run.stays_slower_by) return {};
+  return fmt::format("The job keeps up afterwards, but stays {} slower than without faults.",
+                     for_people(*run.stays_slower_by));
+}
+
+bool is_time_limit(std::string_view check) {
+  return check == "recovery-time" || check == "output-gap" || check == "latency";
+}
+
 std::vector<std::string> harm_clauses(const RunResult& run) {
   const Accounting accounting = accounting_of(run);
   std::vector<std::string> clauses;
@@ -188,9 +196,18 @@ const faults::Episode* slowest_episode(const RunResult& run) {
 
 const RunResult* worst_run(const SuiteResult& suite, const ScenarioFigures& scenario) {
   const auto run = std::ranges::max_element(scenario.runs, {}, [&](const RunResult* one) {
-    // Of failing runs the first counts, because a suite keeps the details of the first ones.
-    if (failing(suite, *one)) return std::tuple(true, size_t{0}, false, 0_s);
     const faults::Episode* const episode = slowest_episode(*one);
+    // Of failing runs the first counts, because a suite keeps the details of the first ones. If they only exceed time
+    // limits, the slowest of these counts, whose figures stand beside the limits.
+    if (failing(suite, *one)) {
+      const bool only_slow = one->outcome == scenarios::Outcome::kViolated &&
+                             std::ranges::all_of(scenarios::violated_by(*one), is_time_limit);
+      if (!only_slow) return std::tuple(true, size_t{2}, false, 0_s);
+      return std::tuple(true, size_t{one->timeline.empty() ? 0u : 1u}, episode != nullptr && episode->censored,
+                        scenarios::longest_recovery(*one));
+    }
+    if (episode != nullptr && scenario.scenario->recovery_limit)
+      return std::tuple(false, harm_clauses(*one).size(), episode->censored, episode->total());
     // Without faults, the answer quotes the latency.
     if (one->ledger.empty() && episode == nullptr && one->consumer)
       return std::tuple(false, harm_clauses(*one).size(), one->consumer->latency.p99_censored,
@@ -229,9 +246,7 @@ Opening opening_of(const SuiteResult& suite) {
     opening.footnotes.push_back("* " + basis);
   }
   opening.sentences.push_back(std::move(cost));
-  if (run->stays_slower_by)
-    opening.sentences.push_back(fmt::format("The job keeps up afterwards, but stays {} slower than without faults.",
-                                            for_people(*run->stays_slower_by)));
+  if (run->stays_slower_by) opening.sentences.push_back(stays_slower_sentence(*run));
   if (!scenario.phases_tried.empty()) opening.footnotes.insert(opening.footnotes.begin(), scenario.phases_tried);
   add_advice(*run, opening);
   return opening;

@@ -22,7 +22,7 @@ Opening opening_of(const scenarios::SuiteResult& suite);
 
 /// The longest recovery of a run, an unfinished one first; null if it has none.
 const faults::Episode* slowest_episode(const scenarios::RunResult& run);
-/// The first failing run of a scenario, or else the costliest; null if it has no runs.
+/// The first run of a scenario that fails more than a time limit, or else the costliest; null if it has no runs.
 const scenarios::RunResult* worst_run(const scenarios::SuiteResult& suite, const ScenarioFigures& scenario);
 /// The run that the answer quotes: the worst of the worst scenario. Null if the answer is empty.
 const scenarios::RunResult* quoted_run(const scenarios::SuiteResult& suite);
@@ -38,6 +38,14 @@ std::string basis_note(const scenarios::Subject& subject);
 
 /// A clause for each kind of loss, drop or duplicate: "36 of 2,400 tasks were lost".
 std::vector<std::string> harm_clauses(const scenarios::RunResult& run);
+
+/// "no record was lost or duplicated"; "" unless the run has checked that.
+std::string harmless_clause(const scenarios::RunResult& run);
+/// "" unless the results stayed later than without faults.
+std::string stays_slower_sentence(const scenarios::RunResult& run);
+
+/// Whether the check of this name compares a time with its limit.
+bool is_time_limit(std::string_view check);
 
 /// "a, b and c"; beyond `most` items, "a, b and 3 more".
 std::string in_prose(std::vector<std::string> items, size_t most = SIZE_MAX);

@@ -92,7 +92,7 @@ constexpr Word kWords[] = {
     {"not run|nothing ran", "No run took place, so the result is unknown."},
     {"caveat|caveats|not simulated",
      "Behaviour of the real system that the run depended on and that the simulation leaves out."},
-    {"objective", "The limits in a scenario's `expect`, such as the longest allowed recovery time."},
+    {"limit", "What a scenario requires in `expect`, such as the longest allowed recovery time."},
     {"output gap", "The longest time in which a consumer saw no newly committed output."},
     {"p50|median|recovery p50", "The median recovery time."},
     {"p90|recovery p90", "The 90th percentile of recovery time. It needs at least 10 recoveries."},

@@ -45,13 +45,13 @@ std::string own_objective(const ScenarioFigures& one, std::string_view subject) 
   const ScenarioResult::Conclusion conclusion = one.scenario->conclusion;
   const bool passed = conclusion == ScenarioResult::Conclusion::kPassed;
   if (const auto missed = figures_with(one, KeyFigure::Status::kMissed); !missed.empty())
-    return fmt::format("The {} misses its objective for {}{}{}.", subject, names_in_prose(missed), excess_text(missed),
+    return fmt::format("The {} exceeds its limit on {}{}{}.", subject, names_in_prose(missed), excess_text(missed),
                        passed ? ", as the scenario expects" : "");
   const auto met = figures_with(one, KeyFigure::Status::kMet);
   if (conclusion == ScenarioResult::Conclusion::kInconclusive && (!met.empty() || has_time_limit(*one.scenario)))
-    return fmt::format("It is not proven that the {} meets its objective.", subject);
+    return fmt::format("It is not proven that the {} meets its limits.", subject);
   if (met.empty() || !passed) return {};
-  return fmt::format("The {} meets its objective for {}.", subject, names_in_prose(met));
+  return fmt::format("The {} meets its limit on {}.", subject, names_in_prose(met));
 }
 
 struct VerdictTally {
@@ -61,12 +61,12 @@ struct VerdictTally {
 };
 
 std::string suite_objective(const std::vector<ScenarioFigures>& all) {
-  std::array<VerdictTally, 7> tallies{{{"misses its objective", "miss their objectives"},
+  std::array<VerdictTally, 7> tallies{{{"exceeds a limit", "exceed a limit"},
                                        {"fails a check", "fail a check"},
                                        {"is worse than before", "are worse than before"},
                                        {"is inconclusive", "are inconclusive"},
                                        {"did not run", "did not run"},
-                                       {"meets its objective", "meet their objectives"},
+                                       {"meets its limits", "meet their limits"},
                                        {"passes without a time limit", "pass without a time limit"}}};
   const auto place_of = [](const ScenarioFigures& one) -> size_t {
     using Conclusion = ScenarioResult::Conclusion;
@@ -104,7 +104,7 @@ std::string stall_remark(const std::vector<ScenarioFigures>& all) {
   const size_t count = stalled_names(all).size();
   if (count == 0) return {};
   if (all.size() > 1)
-    return fmt::format("{} of {} scenarios {} a long stall and no time limit", count, all.size(),
+    return fmt::format("{} of {} scenarios {} a long outage and no time limit", count, all.size(),
                        count == 1 ? "has" : "have");
   // What users notice comes first: no output, then late output, then the recovery.
   const KeyFigure& figure = *figures_with(all.front(), KeyFigure::Status::kStalled).back();
@@ -112,7 +112,7 @@ std::string stall_remark(const std::vector<ScenarioFigures>& all) {
   const bool stopped = gap != nullptr && gap->status == KeyFigure::Status::kStalled;
   const bool minutes = Duration{(stopped ? *gap : figure).value.value_or(0)} >= kLongStall * 2;
   return fmt::format("{} {} and no time limit is set",
-                     stopped                         ? "the output stalled for"
+                     stopped                         ? "the output gap lasted"
                      : figure.key == "recovery_time" ? "the recovery took"
                                                      : "results were delayed by",
                      minutes ? "minutes" : "over a minute");
@@ -123,7 +123,7 @@ std::string stall_advice(const std::vector<ScenarioFigures>& all) {
   if (names.empty()) return {};
   const bool output =
       std::ranges::any_of(all, [](const ScenarioFigures& one) { return one.scenario->consumer.has_value(); });
-  return fmt::format("To judge the stall{}, state an objective with `expect.recovery_time.max`{}.",
+  return fmt::format("To judge the outage{}, set a limit with `expect.recovery_time.max`{}.",
                      all.size() == 1 ? "" : " in " + in_prose(names, 3),
                      output ? ", `expect.output_gap` or `expect.latency`" : "");
 }

@@ -66,14 +66,18 @@ const Remedy* best_remedy(const scenarios::RunResult& run) {
 
 std::string remedy_sentence(const Remedy& remedy) { return fmt::format("To {}, {}.", remedy.purpose, remedy.change); }
 
-std::string time_spent_sentence(const scenarios::RunResult& run) {
+std::string time_spent_clause(const scenarios::RunResult& run) {
   constexpr size_t kMostPhases = 2;
   std::vector<std::string> parts;
   for (const scenarios::TimeSpent& phase : run.time_spent)
     if (parts.size() < kMostPhases)
       parts.push_back(fmt::format("{} {}{}", for_people(phase.length), phase.activity,
                                   phase.decided_by.empty() ? "" : " (due to " + phase.decided_by + ")"));
-  return parts.empty() ? "" : fmt::format("The recovery spent {}.", fmt::join(parts, " and "));
+  return fmt::to_string(fmt::join(parts, " and "));
+}
+
+std::string time_spent_sentence(const scenarios::RunResult& run) {
+  return run.time_spent.empty() ? "" : fmt::format("The recovery spent {}.", time_spent_clause(run));
 }
 
 std::string remedy_answer(const scenarios::RunResult& run) {

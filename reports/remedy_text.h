@@ -17,6 +17,8 @@ std::string remedy_sentence(const scenarios::Remedy& remedy);
 std::string remedy_answer(const scenarios::RunResult& run);
 /// The longest phases of the longest recovery, and what decided them; "" for a short recovery.
 std::string time_spent_sentence(const scenarios::RunResult& run);
+/// The object of that sentence: "11.5 s detecting the failure and 3.52 s restoring state".
+std::string time_spent_clause(const scenarios::RunResult& run);
 /// A sentence for each remedy that its trial did not support.
 std::vector<std::string> rejected_remedies(const std::vector<scenarios::Remedy>& remedies);
 

@@ -136,7 +136,7 @@ void add_differences(const SuiteResult& suite, std::vector<std::string>& sentenc
   for (const ScenarioResult& scenario : suite.scenarios)
     for (const scenarios::ReachedDifference& difference : scenario.differences)
       if (!is_a_reason(difference, scenario) && seen.emplace(difference.name, difference.accepted).second)
-        sentences.push_back("Difference " + difference_text(difference));
+        sentences.push_back("Caveat " + difference_text(difference));
 }
 
 /// Each note once, and the number of those that there is no room for.
@@ -288,10 +288,15 @@ std::vector<std::string> figure_sentences(const SuiteResult& suite) {
   return sentences;
 }
 
+std::vector<std::string> weak_fault_sentences(const SuiteResult& suite) {
+  std::vector<std::string> sentences{idle_sentence(suite), after_input_sentence(suite)};
+  std::erase(sentences, "");
+  return sentences;
+}
+
 std::vector<std::string> reservations_of(const SuiteResult& suite) {
   std::vector<std::string> sentences = ignored_sentences(suite);
-  sentences.insert(sentences.end(), {idle_sentence(suite), after_input_sentence(suite)});
-  std::erase(sentences, "");
+  for (std::string& sentence : weak_fault_sentences(suite)) sentences.push_back(std::move(sentence));
   add_differences(suite, sentences);
   add_notes(suite, sentences);
   return sentences;

@@ -19,6 +19,8 @@ std::string failures_sentence(const scenarios::SuiteResult& suite);
 std::string first_failure_sentence(const scenarios::SuiteResult& suite);
 /// The sentences that repeat the key figures. A report with a table of those leaves them out.
 std::vector<std::string> figure_sentences(const scenarios::SuiteResult& suite);
+/// The sentences on faults that prove little: they hit only idle workers, or came after all input.
+std::vector<std::string> weak_fault_sentences(const scenarios::SuiteResult& suite);
 /// The sentences on what limits the results: ignored settings, idle faults, differences and caveats.
 std::vector<std::string> reservations_of(const scenarios::SuiteResult& suite);
 

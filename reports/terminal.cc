@@ -8,21 +8,25 @@
 #include "env/escape.h"
 #include "reports/answer.h"
 #include "reports/comparison_table.h"
+#include "reports/drops.h"
 #include "reports/exploration_text.h"
 #include "reports/failure_groups.h"
 #include "reports/gate.h"
 #include "reports/ink.h"
 #include "reports/key_figures.h"
+#include "reports/objective.h"
 #include "reports/real_text.h"
 #include "reports/remedy_text.h"
 #include "reports/scale.h"
 #include "reports/search_text.h"
+#include "reports/short_answer.h"
 #include "reports/summary.h"
 #include "reports/sweep_table.h"
 #include "reports/terminal_sections.h"
 #include "reports/trend_text.h"
 #include "reports/usual_failures.h"
 #include "reports/verdict.h"
+#include "reports/without_effect.h"
 #include "reports/words.h"
 #include "reports/wrapped.h"
 #include "scenarios/accounting.h"
@@ -216,16 +220,44 @@ CheckCounts distinct_checks(const SuiteResult& suite) {
   return counts;
 }
 
-std::string last_words(const Contents& contents, const TerminalOptions& options) {
+/// The whole summary, without what the table above and the totals below say.
+std::string summary_lines(const Contents& contents, const TerminalOptions& options) {
   const SuiteResult& suite = contents.suite;
   std::string text;
-  // The table above has the figures, and the totals below say how many runs failed.
   std::vector<std::string> shown;
   if (!options.verbose && !suite.sweep && !suite.exploration) shown = figure_sentences(suite);
   shown.push_back(failures_sentence(suite));
   for (const std::string& sentence : summary_of(contents))
     if (std::ranges::count(shown, sentence) == 0) text += escape::terminal(sentence) + "\n";
   if (!suite.runs.empty()) text += fmt::format("Checks, by their worst result: {}.\n", distinct_checks(suite).text());
+  return text;
+}
+
+/// Only what qualifies the verdict.
+std::string brief_summary_lines(const SuiteResult& suite) {
+  std::vector<std::string> sentences = ignored_sentences(suite);
+  for (std::string& sentence : weak_fault_sentences(suite)) sentences.push_back(std::move(sentence));
+  if (const RunResult* const dropped = most_dropped(suite)) sentences.push_back(drops_advice(suite, *dropped));
+  sentences.insert(sentences.end(), {stall_advice(worst_first(suite)), caveat_count(suite)});
+  std::string text;
+  for (const std::string& sentence : sentences)
+    if (!sentence.empty()) text += escape::terminal(sentence) + "\n";
+  return text;
+}
+
+/// Whether the suite is better told as its only scenario.
+bool is_one_scenario(const Contents& contents, const TerminalOptions& options) {
+  const SuiteResult& suite = contents.suite;
+  if (suite.scenarios.size() != 1 || suite.runs.empty()) return false;
+  const ScenarioResult& scenario = suite.scenarios.front();
+  if (scenario.usual_failure || !scenario.standing.empty() || contents.comparison != nullptr) return false;
+  return scenario.automatic_seeds || is_answered_briefly(contents, options);
+}
+
+std::string last_words(const Contents& contents, const TerminalOptions& options) {
+  const SuiteResult& suite = contents.suite;
+  std::string text =
+      is_answered_briefly(contents, options) ? brief_summary_lines(suite) : summary_lines(contents, options);
   uint64_t failing_runs = 0;
   for (const ScenarioResult& scenario : suite.scenarios) failing_runs += scenario.failing;
   text += fmt::format("{}, {}, {} failing", counted(suite.scenarios.size(), "scenario"),
@@ -250,6 +282,7 @@ std::string changes_text(const Contents& contents, const TerminalOptions& option
 
 std::string render_suite(const Contents& contents, const TerminalOptions& options) {
   if (!contents.suite.real_searches.empty()) return render_searches(contents, options);
+  if (is_one_scenario(contents, options)) return render_run(contents, options);
   const Ink ink(options.color);
   const SuiteResult& suite = contents.suite;
   std::string text = failure_tables_text(suite, options.color, options.width());

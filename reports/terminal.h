@@ -26,11 +26,12 @@ struct TerminalOptions {
   size_t width() const { return columns == 0 ? kReportColumns : std::min(columns, kReportColumns); }
 };
 
-/// A suite of one run: faults, recoveries, output gap and latency, checks, digest and verdict. If it passed, lists are
-/// shortened until it fits in 25 lines.
+/// A suite of one scenario. By default that is the short answer. With `verbose`, and for a real run, it is the full
+/// report on the worst run: faults, recoveries, output gap and latency, checks, digest and verdict.
 std::string render_run(const Contents& contents, const TerminalOptions& options);
 
-/// A table of the scenarios, one example of each kind of failure, a summary and the verdict.
+/// A table of the scenarios, one example of each kind of failure, a summary and the verdict. A single
+/// scenario gets the report of render_run(), unless `verbose` asks for the tallies of seeds that the user has named.
 std::string render_suite(const Contents& contents, const TerminalOptions& options);
 
 /// What is compared with a baseline, and the trends over builds, each after an empty line; "" without either.

@@ -1,8 +1,7 @@
-// The report on one run. It ends with what matters most, because that is where a terminal stops scrolling.
+// The full report on one run. It ends with what matters most, because that is where a terminal stops scrolling.
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <array>
 #include <string>
 #include <vector>
 
@@ -19,6 +18,7 @@
 #include "reports/remedy_text.h"
 #include "reports/scale.h"
 #include "reports/search_text.h"
+#include "reports/short_answer.h"
 #include "reports/shrunk_text.h"
 #include "reports/terminal.h"
 #include "reports/terminal_sections.h"
@@ -33,20 +33,8 @@ namespace {
 using scenarios::Outcome;
 using scenarios::RunResult;
 
-/// Besides its answer, remedies and scale, a passing run takes 25 lines, of which the command may have used two, for
-/// the seed and an event file.
-constexpr size_t kPassingLines = 23;
-/// A passing run gets the first of these that fits.
-constexpr auto kDetails = std::to_array<RunDetail>({{},
-                                                    {.bars = false},
-                                                    {.items = 4, .bars = false},
-                                                    {.items = 4, .phases = false, .bars = false},
-                                                    {.items = 2, .phases = false, .bars = false},
-                                                    {.items = 1, .phases = false, .bars = false},
-                                                    {.items = 1, .caveats = 2, .phases = false, .bars = false},
-                                                    {.items = 1, .caveats = 1, .phases = false, .bars = false},
-                                                    {.items = 1, .caveats = 0, .phases = false, .bars = false}});
-constexpr RunDetail kFailingDetail{.items = 10};
+/// The report on a real run, which has no short answer, lists so many faults and recoveries.
+constexpr RunDetail kRealRunDetail{.items = 10};
 
 std::string run_title(const RunResult& run, const Ink& ink) {
   return fmt::format("{}, seed {}", ink.strong(escape::terminal(run.scenario)), run.seed);
@@ -71,34 +59,21 @@ std::string reproduce_lines(const RunResult& run, const std::vector<std::string>
 
 class RunReport {
  public:
-  RunReport(const Contents& contents, const TerminalOptions& options)
+  RunReport(const Contents& contents, const RunResult& run, const TerminalOptions& options)
       : contents_(contents),
         options_(options),
         ink_(options.color),
-        run_(contents.suite.runs.front()),
+        run_(run),
         scenario_(scenario_of(contents.suite, run_)),
         fails_(failing(contents.suite, run_)) {}
 
   std::string text() const {
-    if (options_.verbose || options_.all_timeline) return with({});
-    if (fails_ || run_.real) return with(kFailingDetail);
-    std::string text;
-    const auto lines = [](const std::string& part) { return static_cast<size_t>(std::ranges::count(part, '\n')); };
-    for (RunDetail detail : kDetails) {
-      detail.phases |= run_.scale && run_.episodes.size() == 1;  // they explain the answer
-      text = with(detail);
-      if (lines(text) <= kPassingLines + copies_lines(run_).size() + lines(answer() + remedies() + fitted(scale())))
-        break;
-    }
-    return text;
-  }
-
- private:
-  std::string with(const RunDetail& detail) const {
+    const RunDetail detail = options_.verbose || options_.all_timeline ? RunDetail{} : kRealRunDetail;
     std::string text = fmt::format("{}: {}\n", run_title(run_, ink_), verdict()) + answer();
     if (scenario_ != nullptr && !scenario_->summary.empty())
       text += fitted(escape::terminal(scenario_->summary) + "\n");
     const auto add = [&](const std::string& section) { text += section.empty() ? "" : "\n" + section; };
+    if (contents_.suite.runs.size() > 1) add(all_seeds());
     if (!scenarios::has_no_result(run_.outcome)) {
       add(fitted(faults_section(run_, detail, ink_) + failovers_section(run_, detail, ink_) +
                  recoveries_section(run_, detail, ink_)));
@@ -106,7 +81,7 @@ class RunReport {
       if (fails_ || options_.verbose) add(story_section(run_, options_, 0));
       if (options_.verbose) add(fitted(checks_section(run_, ink_)));
       add(labelled_block("Copies", copies_lines(run_)));
-      add(fitted(figures() + scale() + caveats(detail) + checks_line() + identity()));
+      add(fitted(figures() + scale() + caveats() + checks_line() + identity()));
       add(fitted(prediction_text(run_)));
     }
     if (scenario_ != nullptr) add(fitted(labelled_block("Ignored", scenario_->without_effect)));
@@ -115,6 +90,13 @@ class RunReport {
     add(cause_text(run_, options_, 0));
     text += remedies() + changes_text(contents_, options_);
     return text + "\n" + fitted(remarks()) + ending() + verdict() + "\n";
+  }
+
+ private:
+  std::string all_seeds() const {
+    return fault_lines(worst_first(contents_.suite).front(), options_) +
+           fitted(fmt::format("\nThe details below are those of seed {}, the worst of {}.\n", run_.seed,
+                              contents_.suite.runs.size()));
   }
 
   std::string identity() const {
@@ -201,23 +183,12 @@ class RunReport {
   }
 
   /// Those that explain the verdict are among the remarks.
-  std::string differences() const {
-    std::string text;
+  std::string caveats() const {
+    std::vector<std::string> lines;
     for (const scenarios::ReachedDifference& difference : run_.differences)
-      if (scenario_ == nullptr || !is_a_reason(difference, *scenario_))
-        text += labelled("Difference", escape::terminal(difference_text(difference)));
-    return text;
-  }
-
-  std::string caveats(const RunDetail& detail) const {
-    std::string text = differences();
-    const std::vector<std::string> notes = notes_of(run_);
-    const size_t shown = std::min(notes.size(), detail.caveats);
-    for (size_t i = 0; i < shown; ++i) text += labelled(i == 0 ? "Caveats" : "", escape::terminal(notes[i]));
-    if (const size_t more = notes.size() - shown; more > 0)
-      text += labelled(shown == 0 ? "Caveats" : "",
-                       fmt::format("{}{} (--verbose lists all)", more, shown == 0 ? "" : " more"));
-    return text;
+      if (scenario_ == nullptr || !is_a_reason(difference, *scenario_)) lines.push_back(difference_text(difference));
+    for (std::string& note : notes_of(run_)) lines.push_back(std::move(note));
+    return labelled_block("Caveats", lines);
   }
 
   std::string checks_line() const {
@@ -261,8 +232,12 @@ class RunReport {
 }  // namespace
 
 std::string render_run(const Contents& contents, const TerminalOptions& options) {
-  return contents.suite.real_searches.empty() ? RunReport(contents, options).text()
-                                              : render_searches(contents, options);
+  if (!contents.suite.real_searches.empty()) return render_searches(contents, options);
+  if (is_answered_briefly(contents, options) && !contents.suite.scenarios.empty())
+    return render_short_answer(contents, options);
+  const std::vector<ScenarioFigures> all = worst_first(contents.suite);
+  const RunResult* const worst = all.empty() ? nullptr : worst_run(contents.suite, all.front());
+  return RunReport(contents, worst != nullptr ? *worst : contents.suite.runs.front(), options).text();
 }
 
 std::string render_failure(const RunResult& run, const std::vector<std::string>& settings,

@@ -159,7 +159,6 @@ std::string failovers_section(const RunResult& run, const RunDetail& detail, con
     text += fmt::format("  {} lost at {}: {}\n", escape::terminal(each->node), moment(each->began),
                         each->censored ? ink.bad(fmt::format("after {}, {}", length, outcome))
                                        : fmt::format("after {}, {}", ink.strong(length), outcome));
-    if (!detail.phases) continue;
     if (!each->censored)
       text += fmt::format("    detect {}  elect {}  take over {}\n", for_people(each->detect), for_people(each->elect),
                           for_people(each->take_over));
@@ -187,9 +186,8 @@ std::string recoveries_section(const RunResult& run, const RunDetail& detail, co
                                                                       : "";
     text += fmt::format("  {} at {}: {}{}\n", blamed_faults(*episode), moment(episode->began), fate, restarts);
     const std::vector<RecoveryPart> parts = parts_of(run, *episode);
-    if (detail.bars) text += fmt::format("    {}\n", recovery_bar(parts, longest, kBarCells));
-    if (detail.phases && !parts.empty())
-      text += recovery_figures(parts, {.glyphs = detail.bars, .indent = 4, .width = kReportColumns}) + "\n";
+    text += fmt::format("    {}\n", recovery_bar(parts, longest, kBarCells));
+    if (!parts.empty()) text += recovery_figures(parts, {.glyphs = true, .indent = 4, .width = kReportColumns}) + "\n";
   }
   return text + left_out(run.episodes.size(), detail.items);
 }
@@ -228,7 +226,7 @@ std::string violations_text(const RunResult& run, const TerminalOptions& options
     const std::string place = options.place_of ? options.place_of(run, finding) : "";
     text += wrapped(
         fmt::format("{:{}}{} {}\n", "", depth + 2,
-                    ink.strong(place.empty() ? "Advice:" : fmt::format("Advice ({}):", escape::terminal(place))),
+                    ink.strong(place.empty() ? "Remedy:" : fmt::format("Remedy ({}):", escape::terminal(place))),
                     escape::terminal(finding.advice)),
         options.width());
   }

@@ -15,9 +15,6 @@ namespace wavetank::reports {
 /// How much of a run's lists to show. What is left out is counted in a line.
 struct RunDetail {
   size_t items = SIZE_MAX;  ///< of faults, failovers and recoveries, each
-  size_t caveats = SIZE_MAX;
-  bool phases = true;
-  bool bars = true;
 };
 
 std::string faults_section(const scenarios::RunResult& run, const RunDetail& detail, const Ink& ink);

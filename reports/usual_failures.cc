@@ -127,7 +127,7 @@ std::string usual_verdict_sentence(const FailureTable& table, const scenarios::S
     return fmt::format("It fails a check or a limit in {} of them: {}.", failed.size(), in_prose(failed, all));
   if (const size_t open = all - titles_with(table, UsualConclusion::kPassed).size(); open > 0)
     return fmt::format("No check fails, but the result is open for {} of them.", open);
-  return has_time_limit(scenario) ? "It meets its objective in all of them."
+  return has_time_limit(scenario) ? "It meets its limits in all of them."
                                   : "No check fails, but the scenario limits no time; set `expect.recovery_time.max`.";
 }
 

@@ -42,11 +42,11 @@ std::string failure_line(const FailureRow& row, const std::vector<FailureColumn>
 
 std::string failure_table_text(const FailureTable& table, const Ink& ink, size_t terminal_width) {
   const std::vector<FailureColumn> columns = failure_columns(table);
-  size_t width = std::string_view("objective").size();
+  size_t width = std::string_view("failure").size();
   for (const FailureRow& row : table.failures) width = std::max(width, width_of(escape::terminal(row.title)));
   std::string titles = padded("", width + 3);
   std::string kinds = "  " + padded("failure", width + 1);
-  std::string limits = "  " + padded("objective", width + 1);
+  std::string limits = "  " + padded("limit", width + 1);
   for (const FailureColumn& column : columns) {
     titles += " " + padded(std::string(column.title), 2 * kFigureWidth + 1);
     kinds += figure_cell("typical") + figure_cell("worst");

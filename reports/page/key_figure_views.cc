@@ -54,7 +54,8 @@ void write_key_badge(Html& html, const ScenarioFigures& one) {
   if (one.regressed && scenario.conclusion != Conclusion::kFailed)
     html.element("span", explained("regressed", {{"class", "badge bad"}}), "✗ regressed");
   else if (scenario.conclusion == Conclusion::kPassed && !one.is_clean())
-    html.element("span", {{"class", "badge doubt"}}, one.has(KeyFigure::Status::kStalled) ? "! long stall" : "! drops");
+    html.element("span", {{"class", "badge doubt"}},
+                 one.has(KeyFigure::Status::kStalled) ? "! long outage" : "! drops");
   else
     write_conclusion(html, scenario.conclusion);
   if (scenario.failing > 0 && scenario.runs > 1)

@@ -31,7 +31,7 @@ void write_usual_row(Html& html, const FailureRow& row, const std::vector<Failur
 }
 
 void write_usual_objective(Html& html, const std::vector<FailureColumn>& columns) {
-  html.element("th", {{"scope", "row"}}, "objective");
+  html.element("th", {{"scope", "row"}}, "limit");
   html.element("td", "");
   for (const FailureColumn& column : columns) {
     html.element("td", "");

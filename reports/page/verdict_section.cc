@@ -9,6 +9,7 @@
 #include "reports/gate.h"
 #include "reports/ink.h"
 #include "reports/objective.h"
+#include "reports/page/fault_section.h"
 #include "reports/page/sections.h"
 #include "reports/real_text.h"
 #include "reports/remedy_text.h"
@@ -38,9 +39,7 @@ bool is_search(const SuiteResult& suite) { return suite.exploration || suite.swe
 bool fails_only_limits(const SuiteResult& suite) {
   const auto run = std::ranges::find_if(suite.runs, [&](const RunResult& one) { return failing(suite, one); });
   if (run == suite.runs.end() || run->outcome != scenarios::Outcome::kViolated) return false;
-  return std::ranges::all_of(scenarios::violated_by(*run), [](const std::string& name) {
-    return name == "recovery-time" || name == "output-gap" || name == "latency";
-  });
+  return std::ranges::all_of(scenarios::violated_by(*run), is_time_limit);
 }
 
 /// What explains the verdict, the most important first.
@@ -117,6 +116,7 @@ void write_verdict_figures(Html& html, const Contents& page, const std::vector<S
     write_key_table(html, suite, all);
   else
     write_key_tiles(html, worst_figures(all));
+  if (usual.empty() && all.size() == 1 && !is_search(suite)) write_fault_table(html, all.front());
 }
 
 /// The figures of such a suite are those of its runs without faults, which would mislead here.

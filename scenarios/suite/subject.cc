@@ -15,7 +15,9 @@ namespace {
 
 struct FaultPhrase {
   std::string_view kind;
-  std::string_view words;  ///< a noun phrase; {} stands for the nodes
+  std::string_view words;          ///< a noun phrase; {} stands for the nodes
+  std::string_view setting = {};   ///< if the fault has this setting, `detailed` replaces `words`
+  std::string_view detailed = {};  ///< {} stands for the setting's value
 };
 
 constexpr FaultPhrase kFaultPhrases[] = {
@@ -26,10 +28,11 @@ constexpr FaultPhrase kFaultPhrases[] = {
     {"pause", "a freeze of {}"},
     {"kill_child", "a crash of a child process on {}"},
     {"rolling_deploy", "a rolling deploy"},
-    {"partition", "a network partition"},
-    {"drop", "message loss"},
-    {"delay", "network delay"},
-    {"limit_bandwidth", "a slow network"},
+    {"partition", "a network partition", "groups", "a partition of {}"},
+    {"drop", "message loss", "share", "the loss of {} of messages"},
+    {"delay", "network delay", "add", "a delay of {}"},
+    {"duplicate", "duplicated messages", "share", "{} duplicated messages"},
+    {"limit_bandwidth", "a slow network", "to", "a bandwidth of {}"},
     {"reset_connections", "a connection reset"},
     {"slow_cpu", "a slow CPU on {}"},
     {"slow_disk", "a slow disk on {}"},
@@ -55,15 +58,26 @@ std::string here_words(const faults::Trigger& trigger) {
                      trigger.message);
 }
 
-std::string fault_phrase(const faults::Fault& fault) {
-  std::vector<std::string> nodes;
-  if (const auto given = std::ranges::find(fault.arguments, "nodes", &Setting::key); given != fault.arguments.end())
-    for (const std::string& selector : given->values)
-      nodes.push_back(selector == "here" ? here_words(fault.trigger) : selector_words(selector));
+/// The values of one setting in words; "" if the fault does not have it.
+std::string setting_words(const faults::Fault& fault, std::string_view key) {
+  const auto given = std::ranges::find(fault.arguments, key, &Setting::key);
+  if (given == fault.arguments.end()) return {};
+  std::vector<std::string> words;
+  for (const std::string& value : given->values)
+    if (value != "rest") words.push_back(value == "here" ? here_words(fault.trigger) : selector_words(value));
+  return fmt::to_string(fmt::join(words, key == "groups" ? " from " : " and "));
+}
+
+std::string effect_words(const faults::Fault& fault) {
   const auto* const phrase = std::ranges::find(kFaultPhrases, fault.kind, &FaultPhrase::kind);
-  std::string text = phrase == std::end(kFaultPhrases)
-                         ? fmt::format("the fault `{}`", fault.kind)
-                         : fmt::format(fmt::runtime(phrase->words), fmt::to_string(fmt::join(nodes, " and ")));
+  if (phrase == std::end(kFaultPhrases)) return fmt::format("the fault `{}`", fault.kind);
+  if (const std::string detail = setting_words(fault, phrase->setting); !detail.empty())
+    return fmt::format(fmt::runtime(phrase->detailed), detail);
+  return fmt::format(fmt::runtime(phrase->words), setting_words(fault, "nodes"));
+}
+
+std::string fault_phrase(const faults::Fault& fault) {
+  std::string text = effect_words(fault);
   if (fault.trigger.kind == faults::Trigger::Kind::kPeriod) text += " every " + format_option(fault.trigger.period);
   if (fault.permanent) return text + " (permanent)";
   if (!fault.lasting) return text;

@@ -51,7 +51,7 @@ class Answers(unittest.TestCase):
     def simulate(self, text, *settings, seeds="1"):
         (self.folder / "s.yaml").write_text(text)
         options = [word for setting in settings for word in ("--set", setting)]
-        self.printed = self.wavetank("run", "s.yaml", "--seeds", seeds, "--json", "r.json", *options)
+        self.printed = self.wavetank("run", "s.yaml", "--seeds", seeds, "--json", "r.json", "--verbose", *options)
         self.results = json.loads((self.folder / "r.json").read_text())
         self.answer = " ".join(self.results["answer"])
         return self.results["runs"][0]
@@ -68,7 +68,7 @@ class Answers(unittest.TestCase):
             self.assertIn(part, self.answer)
         self.assertNotIn("*", self.answer)
         self.assertTrue(self.printed.startswith("seeds 1..2 " + self.answer), self.printed)
-        self.assertTrue(self.wavetank("report", "r.json", "--html", "r.html").startswith(self.answer))
+        self.assertTrue(self.wavetank("report", "r.json", "--verbose", "--html", "r.html").startswith(self.answer))
         self.assertIn("This is a simulation of <code>job</code>", (self.folder / "r.html").read_text())
 
     def test_without_faults_the_worst_run_is_that_with_the_highest_latency(self):
@@ -77,7 +77,7 @@ class Answers(unittest.TestCase):
             run["consumer"]["latency"]["p99_ns"] = p99 * 10**9
             run["consumer"]["longest_gap"]["length_ns"] = gap * 10**9
         (self.folder / "r.json").write_text(json.dumps(self.results))
-        self.assertIn("In the worst of 2 runs, the p99 latency was 5.00 s", self.wavetank("report", "r.json"))
+        self.assertIn("In the worst of 2 runs, the p99 latency was 5.00 s", self.wavetank("report", "r.json", "--verbose"))
 
     def test_guesses_and_unmeasured_faults_are_marked(self):
         self.simulate(FLINK.replace("kill: owner-of(sums/1)", "kill: coordinator-1") + "guessed: [workload.rate]\n")
@@ -120,7 +120,7 @@ class Answers(unittest.TestCase):
         text = FLINK.replace("window: {tumbling: 2s}", "running_aggregate: {aggregate: sum}") + "scale: auto\n"
         real = "job.state=4GB", "workload.keys.count=1000", "cluster.object_store.per_client=100MB/s"
         self.simulate(text, *real, "cluster.workers={count: 3, slots: 1}", "engine.checkpoint.interval=1min")
-        self.assertRegex(self.wavetank("report", "r.json"), r"Scale Warm start.*\(asked: 4")
+        self.assertRegex(self.wavetank("report", "r.json", "--verbose"), r"Scale Warm start.*\(asked: 4")
 
     def test_a_random_gap_at_the_end_of_keyed_input_is_no_idle_partition(self):
         keyed = "faults=[]", "job.sources.clicks={partitions: 16, partition_by: key, out_of_order: 3s, parallelism: 1}"

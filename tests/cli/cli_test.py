@@ -87,7 +87,7 @@ class CommandLine(unittest.TestCase):
     def test_in_this_process_the_result_is_the_same(self):
         digests = set()
         for arguments in ([], ["--no-fork"], ["-j", "1"]):
-            done = self.wavetank("run", "smoke", *arguments)
+            done = self.wavetank("run", "smoke", "--seed", "1", *arguments)
             digests.add([line for line in done.stdout.splitlines() if line.startswith("Digest")][0])
         self.assertEqual(len(digests), 1, digests)
 
@@ -255,14 +255,14 @@ class CommandLine(unittest.TestCase):
             self.assertEqual(repeated["runs"][0]["digest"], results["runs"][0]["digest"], name)
 
     def test_the_one_line_command_of_a_failure_fails_alike(self):
-        done = self.wavetank(*self.FAILING)
+        done = self.wavetank(*self.FAILING, "--seed", "1")
         line = re.search(r"Reproduce:  wavetank (.*)", done.stdout).group(1)
         again = self.wavetank(*shlex.split(line))
         self.assertEqual(again.returncode, 1)
         self.assertEqual(re.search("Digest.*", again.stdout).group(), re.search("Digest.*", done.stdout).group())
 
     def test_what_decides_about_a_run_is_in_the_command_that_shows_it_again(self):
-        done, results = self.results(*self.FAILING, "--probe", "restore")
+        done, results = self.results(*self.FAILING, "--seed", "1", "--probe", "restore")
         self.assertEqual(done.returncode, 1, done.stdout + done.stderr)
         line = re.search(r"Reproduce:  wavetank (.*)", done.stdout).group(1)
         self.assertIn("--probe restore", line)
@@ -335,10 +335,10 @@ class CommandLine(unittest.TestCase):
 
     def test_failures_are_named_at_once_and_told_in_full_once(self):
         done = self.wavetank(*self.FAILING, "--seeds", "2", "-j", "0")
-        at_once, _, at_the_end = done.stdout.partition("latency p99")
+        at_once, _, at_the_end = done.stdout.partition("\n\n")
         for seed in (1, 2):
             self.assertIn(f"✗ smoke, seed {seed}: recovery-time: ", at_once)
-        self.assertIn("smoke, seed 1: FAILED", at_the_end)
+        self.assertIn("smoke, seeds 1 and 2: FAILED", at_the_end)
         self.assertEqual(done.stdout.count(": FAILED"), 1, done.stdout)
         self.assertTrue(done.stdout.endswith("FAILED\n"))
 
@@ -351,10 +351,11 @@ class CommandLine(unittest.TestCase):
         self.assertIn("smoke  seeds 1, 2, 3, 4, 5\n", at_the_end)
 
     def test_kept_failures_do_not_overwrite_each_other(self):
-        self.wavetank(*self.FAILING, "--failures", "kept")
-        again = self.wavetank(*self.FAILING, "--failures", "kept")
+        once = (*self.FAILING, "--seed", "1", "--failures", "kept")
+        self.wavetank(*once)
+        again = self.wavetank(*once)
         self.assertIn("Reproducer: kept/smoke-seed-1.yaml\n", again.stdout, "the same failure replaces its file")
-        other = self.wavetank(*self.FAILING, "--set", "workload.rate=300/s", "--failures", "kept")
+        other = self.wavetank(*once, "--set", "workload.rate=300/s")
         self.assertIn("Reproducer: kept/smoke-seed-1-2.yaml\n", other.stdout)
         self.assertEqual(sorted(os.listdir(self.path("kept"))), ["smoke-seed-1-2.yaml", "smoke-seed-1.yaml"])
         suite = self.wavetank(*self.FAILING, "--seeds", "2", "--failures", "kept")
@@ -364,7 +365,7 @@ class CommandLine(unittest.TestCase):
         never = "expect.violated=[exactly-once]"
         for settings, word, code in (([], "PASSED", 0), (["--set", never], "FAILED", 1),
                                      (["--set", "faults=[{on: job.failed, kill: worker-2}]"], "INCONCLUSIVE", 6)):
-            one = self.wavetank("run", "smoke", *self.SHORT[:4], *settings)
+            one = self.wavetank("run", "smoke", *self.SHORT[:4], *settings, "--seed", "1")
             many = self.wavetank("run", "smoke", *self.SHORT[:4], *settings, "--seeds", "2")
             self.assertEqual((one.returncode, many.returncode), (code, code), one.stdout + many.stdout)
             self.assertIn(f"smoke, seed 1: {word}\n", one.stdout)
@@ -493,7 +494,7 @@ class CommandLine(unittest.TestCase):
         self.assertIn("\x1b[32mPASSED", seen)
 
     def test_on_a_narrow_terminal_lines_are_broken_but_not_the_command_to_copy(self):
-        seen, code = self.on_a_terminal(*self.FAILING, columns=60)
+        seen, code = self.on_a_terminal(*self.FAILING, "--seed", "1", columns=60)
         self.assertEqual(code, 1, seen)
         plain = re.sub("\x1b\\[[0-9;]*[mK]", "", seen).replace("\r", "\n")
         report = plain[plain.index("smoke, seed 1") :]  # warnings quote the file, and are not wrapped

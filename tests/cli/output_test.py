@@ -61,7 +61,8 @@ class Runs(unittest.TestCase):
         """Runs the scenario, keeps what it printed in `self.done`, and returns its first run."""
         (self.folder / "s.yaml").write_text(text)
         sets = [word for setting in settings for word in ("--set", setting)]
-        self.done = self.wavetank("run", "s.yaml", "--failures", "", "--json", "r.json", *sets, *options)
+        seed = () if "--seeds" in options else ("--seed", "1")
+        self.done = self.wavetank("run", "s.yaml", "--failures", "", "--json", "r.json", *seed, *sets, *options)
         self.assertEqual(self.done.returncode, code, self.done.stdout + self.done.stderr)
         self.results = json.loads((self.folder / "r.json").read_text())
         return self.results["runs"][0]
@@ -163,7 +164,7 @@ class Consumer(Runs):
     def test_a_limit_below_the_checkpoint_interval_gets_advice_at_its_line(self):
         run = self.run_text(PLAIN + "expect: {latency: {p50: 1500ms, p99: 1500ms}}\n", code=1)
         self.assertRegex(self.finding(run, "latency")["summary"], r"^p99 \S+ s \(limit 1.50 s\)$")
-        self.assertRegex(self.done.stdout, r"Advice \(s.yaml:6\): Nothing stalled")
+        self.assertRegex(self.done.stdout, r"(?s)Remedy: +Nothing stalled.*\(s.yaml:6\)")
 
     def test_a_suite_has_the_worst_figures_of_its_runs_also_from_shards(self):
         text = PLAIN + "not_simulated: [timers]\nfaults: [{at: 9s, kill: worker-*, restart_after: 1s}]\n"
@@ -204,7 +205,7 @@ class Outages(Runs):
         (short,) = self.run_text(BUSY, half_busy, "workload.duration=13s")["episodes"]
         self.assertAlmostEqual(short["ended_ns"], whole["ended_ns"], delta=2 * SECOND)
         self.assertTrue(short["outlasted_input"])
-        self.assertIn("The input ended during a recovery", self.done.stdout)
+        self.assertRegex(self.done.stdout, r"F1 .* projected")
         seconds = round((whole["ended_ns"] - whole["began_ns"]) / SECOND)
         fixed = BUSY.replace("at: 12s,", "at: 12s, phase: fixed,")  # the limits are for this moment
         for limit, code in ((seconds + 2, 0), (seconds - 2, 1)):
@@ -219,9 +220,7 @@ class Outages(Runs):
 class Terminal(Runs):
     def assert_short(self, text):
         lines = text.splitlines()
-        answer = text[text.index("This is a simulation") :].split("\n\n")[0].splitlines()
-        self.assertLessEqual(len(answer), 8, text)  # four sentences
-        self.assertLessEqual(len(lines) - len(answer) - 1, 25, text)
+        self.assertLessEqual(len(lines), 25, text)
         self.assertLessEqual(max(map(len, lines)), 100, text)
         self.assertEqual(lines[-1], "PASSED")
 
@@ -229,14 +228,17 @@ class Terminal(Runs):
         for name in ("smoke", "worker-crash-partition"):
             done = self.wavetank("run", name, "--seed", "1")
             self.assert_short(done.stderr + done.stdout)
-            for label in ("Faults", "Recoveries", "Output gap", "Latency", "Checks", "Digest"):
+            for label in ("  fault ", "  ✓ exactly-once", "  ✓ recovery", "Digest"):
                 self.assertIn("\n" + label, done.stdout)
+            verbose = self.wavetank("run", name, "--seed", "1", "--verbose").stdout
+            for label in ("Faults", "Recoveries", "Output gap", "Latency", "Checks", "Digest"):
+                self.assertIn("\n" + label, verbose)
 
     def test_long_lists_are_shortened_unless_verbose(self):
         faults = "".join(f"  - {{at: {at}s, kill: worker-*, restart_after: 1s}}\n" for at in range(3, 170, 9))
         run = self.run_text(f"{PLAIN}faults:\n{faults}", "workload.duration=3min", "engine.restart.max=1s")
         self.assert_short(self.done.stdout)
-        self.assertIn("more (--verbose lists all)", self.done.stdout)
+        self.assertIn("and 11 more (--verbose)", self.done.stdout)
         verbose = self.wavetank("report", "r.json", "--verbose").stdout
         for name in [entry["id"] for entry in run["ledger"]] + [finding["invariant"] for finding in run["findings"]]:
             self.assertIn(f" {name} ", verbose)

@@ -23,7 +23,7 @@ def run(faults, *settings, job=JOB):
     with tempfile.TemporaryDirectory() as folder:
         Path(folder, "s.yaml").write_text(f"{job}faults: [{faults}]\n")
         sets = [word for setting in settings for word in ("--set", setting)]
-        command = [BINARY, "run", "s.yaml", "--seed", "1", "--failures", "", "--json", "r.json", *sets]
+        command = [BINARY, "run", "s.yaml", "--seed", "1", "--failures", "", "--json", "r.json", "--verbose", *sets]
         done = subprocess.run(command, cwd=folder, capture_output=True, text=True, check=False)
         assert done.returncode == 0, done.stdout + done.stderr
         return json.loads(Path(folder, "r.json").read_text())["runs"][0] | {"printed": done.stdout}

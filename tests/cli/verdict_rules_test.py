@@ -205,7 +205,7 @@ class Rules(unittest.TestCase):
         self.assertEqual(difference["name"], name)
         self.assertIn(difference["text"], output)
         self.assertIn(difference["text"], self.result["caveats"])
-        self.assertIn(difference["text"], self.simulate(PASSED, f"expect.accept=[{name}]"))
+        self.assertIn(f"accepted: {name}", self.simulate(PASSED, f"expect.accept=[{name}]"))
         self.assertIn(f"did you mean '{name}'", self.simulate(USAGE_ERROR, f"expect.accept=[{name[:-1]}]"))
         self.simulate(PASSED, self.row.harmless)
         self.assertEqual(self.result["differences"], [])
@@ -285,7 +285,7 @@ class Rules(unittest.TestCase):
         self.assertNotIn("no effect", self.simulate(PASSED))
         digest = self.result["digest"]
         sentence = f"{self.row.ignored.partition('=')[0]} has no effect under the system {self.system}"
-        self.assertIn(f"Ignored {sentence}", self.simulate(PASSED, self.row.ignored))
+        self.assertIn(f"Ignored: {sentence}", self.simulate(PASSED, self.row.ignored))
         self.assertEqual(self.result["digest"], digest)
         self.assertIn(sentence, json.loads((self.folder / "s.json").read_text())["scenarios"][0]["without_effect"][0])
 
@@ -297,7 +297,7 @@ class Rules(unittest.TestCase):
           zookeeper=Row(fault="slow_cpu: zookeepers", code=INCONCLUSIVE))
     def ignored_fault_is_named_and_inconclusive_unless_the_system_is_immune(self):
         fault = f"at: 1s, {self.row.fault}, for: 2s"
-        named = f"Ignored fault F1 ({self.row.fault.partition(':')[0]}) has no effect under the system {self.system}"
+        named = f"Ignored: fault F1 ({self.row.fault.partition(':')[0]}) has no effect under the system {self.system}"
         self.assertIn(named, self.simulate(self.row.code, faults(fault)))
         self.assertIn(named, self.simulate(PASSED, faults(fault + ", must_touch: false")))
 

@@ -1,0 +1,211 @@
+// Checks that hold and that nobody asked for are only counted.
+#include "reports/check_lines.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <set>
+#include <vector>
+
+#include "env/escape.h"
+#include "reports/answer.h"
+#include "reports/fault_table.h"
+#include "reports/ink.h"
+#include "reports/scale.h"
+#include "reports/terminal_sections.h"
+#include "reports/words.h"
+#include "reports/wrapped.h"
+
+namespace wavetank::reports {
+namespace {
+
+/// One defect often violates several checks, and the first ones say enough.
+constexpr size_t kListedViolations = 3;
+constexpr size_t kListedReasons = 3;
+
+const faults::Finding* violation_in(const scenarios::RunResult& run, std::string_view check) {
+  const auto finding = std::ranges::find(run.findings, check, &faults::Finding::invariant);
+  return finding != run.findings.end() && finding->verdict == faults::Verdict::kViolated ? &*finding : nullptr;
+}
+
+/// The check that judges a key figure in each run; "" for a quantile, which is judged over all runs.
+std::string_view check_of_figure(const KeyFigure& figure) {
+  if (figure.key == "recovery_time") return "recovery-time";
+  if (figure.key == "output_gap") return "output-gap";
+  return figure.key.starts_with("latency") ? "latency" : "";
+}
+
+class CheckList {
+ public:
+  CheckList(const ScenarioFigures& one, const scenarios::RunResult& shown, const TerminalOptions& options)
+      : one_(one), scenario_(*one.scenario), shown_(shown), ink_(options.color), width_(options.width()) {}
+
+  std::string text() {
+    add_guarantees();
+    for (const KeyFigure& figure : one_.figures)
+      if (figure.is_time() && figure.limit) add_limit(figure);
+    add_violations();
+    add_harm();
+    add_others();
+    add_reasons();
+    return text_;
+  }
+
+ private:
+  void add(const std::string& mark, const std::string& line) {
+    constexpr size_t kDepth = 4;
+    const std::string text = wrapped(std::string(kDepth, ' ') + escape::terminal(line) + "\n", width_);
+    text_ += fmt::format("  {} {}", mark, text.substr(kDepth));
+  }
+
+  const scenarios::InvariantTally* tally_of(std::string_view check) const {
+    const auto tally = std::ranges::find(scenario_.invariants, check, &scenarios::InvariantTally::invariant);
+    return tally == scenario_.invariants.end() ? nullptr : &*tally;
+  }
+
+  static bool always_held(const scenarios::InvariantTally& tally) {
+    return tally.held > 0 && tally.violated + tally.waived == 0;
+  }
+
+  /// " with seeds 2 and 3"; "" if there is only one run.
+  std::string failing_seeds(std::string_view check) const {
+    std::vector<uint64_t> seeds;
+    for (const scenarios::RunResult* run : one_.runs)
+      if (violation_in(*run, check) != nullptr) seeds.push_back(run->seed);
+    return one_.runs.size() == 1 || seeds.empty() ? "" : " with " + seeds_text(seeds);
+  }
+
+  /// "" unless it is true of every run.
+  std::string harmless_in_all_runs() const {
+    const std::string clause = harmless_clause(shown_);
+    const auto same = [&](const scenarios::RunResult* run) {
+      return harm_clauses(*run).empty() && harmless_clause(*run) == clause;
+    };
+    return std::ranges::all_of(one_.runs, same) ? clause : "";
+  }
+
+  void add_guarantees() {
+    std::vector<std::string> held;
+    for (const std::string& name : scenario_.guarantees)
+      if (const scenarios::InvariantTally* const tally = tally_of(name);
+          tally != nullptr && always_held(*tally) && listed_.insert(name).second)
+        held.push_back(name);
+    if (held.empty()) return;
+    const std::string clause = harmless_in_all_runs();
+    add(ink_.good("✓"), joined(held) + (clause.empty() ? "" : ": " + clause));
+  }
+
+  void add_limit(const KeyFigure& figure) {
+    const std::string_view check = check_of_figure(figure);
+    const std::string name = figure.key == "recovery_time" ? "recovery" : uncapitalized(figure.name);
+    const Duration limit{figure.limit.value_or(0)};
+    const std::string line =
+        fmt::format("{} {}(limit {})", name, figure.value ? figure.text + " " : "", for_people(limit));
+    if (check.empty()) return add_quantile(figure, line);
+    const scenarios::InvariantTally* const tally = tally_of(check);
+    if (tally == nullptr || std::ranges::count(scenario_.expected_violations, check) != 0) return;
+    if (figure.lower_bound || figure.value > figure.limit) {
+      add(ink_.bad("✗"), line + failing_seeds(check));
+      listed_.emplace(check);
+    } else if (always_held(*tally)) {
+      add(ink_.good("✓"),
+          figure.value ? line : fmt::format("{}: {}", line, figure.note.substr(0, figure.note.find(','))));
+      listed_.emplace(check);
+    } else if (tally->violated == 0) {
+      add(ink_.doubt("?"), line + ": not checked in every run");
+    }
+  }
+
+  static std::string uncapitalized(std::string name) {
+    name.front() = static_cast<char>(name.front() - 'A' + 'a');
+    return name;
+  }
+
+  /// A violated or undecided quantile is among the scenario's reasons.
+  void add_quantile(const KeyFigure& figure, const std::string& line) {
+    using Kind = scenarios::LimitVerdict::Kind;
+    for (const scenarios::LimitVerdict& limit : scenario_.limits) {
+      if (figure.key != fmt::format("recovery_time_p{}", limit.percent)) continue;
+      if (limit.verdict == Kind::kHolds) add(ink_.good("✓"), line);
+      if (limit.verdict == Kind::kNotJudged) add(ink_.doubt("?"), line + ": " + limit.summary);
+    }
+  }
+
+  void add_violation(const scenarios::InvariantTally& tally) {
+    const scenarios::RunResult* run = &shown_;
+    for (const scenarios::RunResult* other : one_.runs)
+      if (violation_in(*run, tally.invariant) == nullptr) run = other;
+    const faults::Finding* const finding = violation_in(*run, tally.invariant);
+    if (finding == nullptr) return;
+    std::string line = tally.invariant + (tally.expected_violated ? " fails as expected" : " fails");
+    line += fmt::format("{}: {}", failing_seeds(tally.invariant), finding->summary);
+    if (one_.runs.size() > 1 && tally.violated > 1) line += fmt::format(" (seed {})", run->seed);
+    const bool counts_records = finding->lost + finding->doubled > 0;
+    if (counts_records && record_weight(*run) > 1)
+      line += fmt::format("; each simulated record stands for {}", grouped(record_weight(*run)));
+    harm_listed_ |= counts_records;
+    add(tally.expected_violated ? ink_.doubt("!") : ink_.bad("✗"), line);
+  }
+
+  void add_violations() {
+    std::vector<const scenarios::InvariantTally*> violated;
+    for (const scenarios::InvariantTally& tally : scenario_.invariants)
+      if (tally.violated > 0 && listed_.insert(tally.invariant).second) violated.push_back(&tally);
+    std::ranges::stable_sort(violated, {}, &scenarios::InvariantTally::expected_violated);
+    std::vector<std::string> others;
+    for (size_t i = 0; i < violated.size(); ++i) {
+      if (i < kListedViolations)
+        add_violation(*violated[i]);
+      else
+        others.push_back(violated[i]->invariant);
+    }
+    if (others.empty()) return;
+    add(violated[kListedViolations]->expected_violated ? ink_.doubt("!") : ink_.bad("✗"),
+        "also violated: " + in_prose(others, 4));
+  }
+
+  /// Losses, drops and duplicates that no check forbids.
+  void add_harm() {
+    const scenarios::RunResult& run = **std::ranges::max_element(one_.runs, {}, [](const scenarios::RunResult* each) {
+      return std::pair(harm_clauses(*each).size(), duplicates_of(*each));
+    });
+    const std::vector<std::string> harm = harm_clauses(run);
+    if (harm.empty() || harm_listed_) return;
+    add(ink_.doubt("!"), in_prose(harm) + (one_.runs.size() > 1 ? fmt::format(" (seed {})", run.seed) : ""));
+  }
+
+  void add_others() {
+    const auto held = static_cast<uint64_t>(std::ranges::count_if(scenario_.invariants, [&](const auto& tally) {
+      return always_held(tally) && !listed_.contains(tally.invariant);
+    }));
+    if (held > 0) add(ink_.good("✓"), counted(held, listed_.empty() ? "check" : "other check"));
+  }
+
+  void add_reasons() {
+    const std::vector<std::string>& reasons = scenario_.reasons;
+    const std::string mark = scenario_.failed_over_suite ? ink_.bad("✗") : ink_.doubt("?");
+    for (size_t i = 0; i < std::min(reasons.size(), kListedReasons); ++i) add(mark, reasons[i]);
+    if (reasons.size() > kListedReasons)
+      add(mark, counted(reasons.size() - kListedReasons, "further reason") + " (--verbose)");
+    if (shown_.trouble.empty()) return;
+    add(ink_.bad("✗"), fmt::format("seed {}: {}", shown_.seed, outcome_text(shown_)));
+    text_ += indented_lines(shown_.trouble, 4);
+  }
+
+  const ScenarioFigures& one_;
+  const scenarios::ScenarioResult& scenario_;
+  const scenarios::RunResult& shown_;
+  Ink ink_;
+  size_t width_;
+  std::set<std::string> listed_;
+  bool harm_listed_ = false;
+  std::string text_;
+};
+
+}  // namespace
+
+std::string check_lines(const ScenarioFigures& one, const scenarios::RunResult& shown, const TerminalOptions& options) {
+  return CheckList(one, shown, options).text();
+}
+
+}  // namespace wavetank::reports

@@ -1,0 +1,185 @@
+// A cell spans the seeds: each run contributes its longest time for that fault.
+#include "reports/fault_table.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <optional>
+#include <set>
+
+#include "reports/answer.h"
+
+namespace wavetank::reports {
+namespace {
+
+/// From here on, for_people() writes minutes.
+constexpr Duration kShownInMinutes = 119'500_ms;
+
+struct SeedRange {
+  Duration least;
+  Duration most;
+  bool censored = false;  ///< `most` is a lower bound
+};
+
+void widen(std::optional<SeedRange>& range, Duration time, bool censored) {
+  if (!range) range = {time, time};
+  range->least = std::min(range->least, time);
+  range->most = std::max(range->most, time);
+  range->censored |= censored;
+}
+
+/// A periodic fault "F3" appears in a run as "F3#1", "F3#2" and so on.
+std::string written_fault_id(const std::string& id) { return id.substr(0, id.find('#')); }
+
+struct FaultTimes {
+  std::optional<SeedRange> recovery;
+  std::optional<SeedRange> gap;
+  std::set<std::string> shared_with;  ///< the other faults of its recoveries
+  bool projected = false;
+};
+
+bool is_recovery_from(const faults::Episode& episode, const std::string& id) {
+  return id.empty() ? episode.faults.empty() : std::ranges::count(episode.faults, id, written_fault_id) != 0;
+}
+
+void add_recoveries(const scenarios::RunResult& run, const std::string& id, FaultTimes& times) {
+  bool affected = std::ranges::any_of(run.ledger, [&](const faults::LedgerEntry& entry) {
+    return written_fault_id(entry.id) == id && entry.touched > 0;
+  });
+  Duration longest;
+  bool censored = false;
+  for (const faults::Episode& episode : run.episodes) {
+    if (!is_recovery_from(episode, id)) continue;
+    affected = true;
+    longest = std::max(longest, episode.total());
+    censored |= episode.censored;
+    times.projected |= episode.outlasted_input && !episode.censored;
+    for (const std::string& other : episode.faults)
+      if (written_fault_id(other) != id) times.shared_with.insert(written_fault_id(other));
+  }
+  if (affected) widen(times.recovery, longest, censored);
+}
+
+void add_gaps(const scenarios::RunResult& run, const std::string& id, FaultTimes& times) {
+  if (!run.consumer) return;
+  std::optional<SeedRange> own;
+  for (const faults::FaultGap& gap : run.consumer->fault_gaps)
+    if (written_fault_id(gap.fault) == id) widen(own, gap.length, gap.censored);
+  if (own) widen(times.gap, own->most, own->censored);
+}
+
+FaultTimes times_of_fault(const ScenarioFigures& one, const std::string& id) {
+  FaultTimes times;
+  for (const scenarios::RunResult* run : one.runs) {
+    add_recoveries(*run, id, times);
+    add_gaps(*run, id, times);
+  }
+  return times;
+}
+
+/// Writes all times of a table in seconds, or all in minutes and seconds, with the digits of for_people().
+class TableTimes {
+ public:
+  explicit TableTimes(const std::vector<FaultTimes>& all) {
+    for (const FaultTimes& times : all)
+      for (const std::optional<SeedRange>& range : {times.recovery, times.gap})
+        minutes_ |= range && range->most >= kShownInMinutes;
+  }
+
+  std::string text(const SeedRange& range) const {
+    if (range.most == 0_s) return "none";
+    const std::string least = text(range.least);
+    const std::string most = (range.censored ? "over " : "") + text(range.most);
+    if (most.ends_with(least) && (range.censored || most == least)) return most;
+    if (minutes_ || range.censored) return fmt::format("{} to {}", least, most);
+    return fmt::format("{}–{}", least.substr(0, least.find(' ')), most);
+  }
+
+ private:
+  std::string text(Duration time) const {
+    if (time >= kShownInMinutes || (!minutes_ && time >= 1_s)) return for_people(time);
+    if (time == 0_s) return "0 s";
+    if (!minutes_) return fmt::format("{:.2f} s", static_cast<double>(time.ns) / 1e9);
+    const int64_t seconds = (time + 500_ms) / 1_s;
+    return fmt::format("{} min {} s", seconds / 60, seconds % 60);
+  }
+
+  bool minutes_ = false;
+};
+
+FaultCell fault_cell(const std::optional<SeedRange>& range, std::optional<Duration> limit, const TableTimes& format) {
+  if (!range) return {};
+  if (!limit) return {format.text(*range)};
+  const bool missed = range->censored || range->most > *limit;
+  return {format.text(*range), missed ? FaultCell::Status::kMissed : FaultCell::Status::kMet};
+}
+
+/// A check can fail or stay open for a reason that no row shows, and then no row may claim to meet its limit.
+void withdraw_unproven(const scenarios::ScenarioResult& scenario, std::string_view check, FaultCell FaultRow::*column,
+                       std::vector<FaultRow>& rows) {
+  const auto tally = std::ranges::find(scenario.invariants, check, &scenarios::InvariantTally::invariant);
+  if (tally == scenario.invariants.end()) return;
+  const bool explained = std::ranges::any_of(
+      rows, [&](const FaultRow& row) { return (row.*column).status == FaultCell::Status::kMissed; });
+  if (tally->waived == 0 && (tally->violated == 0 ? tally->held > 0 : explained)) return;
+  for (FaultRow& row : rows)
+    if ((row.*column).status == FaultCell::Status::kMet) (row.*column).status = FaultCell::Status::kNotJudged;
+}
+
+std::string fault_remark(const FaultTimes& times) {
+  if (!times.recovery) return "no effect";
+  if (!times.shared_with.empty())
+    return "shared with " + in_prose({times.shared_with.begin(), times.shared_with.end()}, 3);
+  return times.projected ? "projected" : "";
+}
+
+std::string column_title(std::string_view figure, std::optional<Duration> limit) {
+  return limit ? fmt::format("{} (limit {})", figure, for_people(*limit)) : std::string(figure);
+}
+
+/// The rows without their figures. Results of the first releases do not describe their faults.
+std::vector<FaultRow> described_faults(const scenarios::ScenarioResult& scenario) {
+  const bool described = scenario.subject.faults.size() == scenario.faults.size();
+  std::vector<FaultRow> rows;
+  for (size_t i = 0; i < scenario.faults.size(); ++i)
+    rows.push_back({scenario.faults[i].id, described ? scenario.subject.faults[i] : scenario.faults[i].kind});
+  return rows;
+}
+
+}  // namespace
+
+FaultTable fault_table(const ScenarioFigures& one) {
+  const scenarios::ScenarioResult& scenario = *one.scenario;
+  const auto has_result = [](const scenarios::RunResult* run) { return !scenarios::has_no_result(run->outcome); };
+  if (std::ranges::none_of(one.runs, has_result)) return {};
+  FaultTable table{column_title("recovery", scenario.recovery_limit), "", described_faults(scenario)};
+  if (times_of_fault(one, "").recovery) table.rows.push_back({"", "a failure without a fault"});
+
+  std::vector<FaultTimes> all;
+  all.reserve(table.rows.size());
+  for (const FaultRow& row : table.rows) all.push_back(times_of_fault(one, row.id));
+  const TableTimes format(all);
+  for (size_t i = 0; i < all.size(); ++i) {
+    FaultRow& row = table.rows[i];
+    row.recovery = fault_cell(all[i].recovery, scenario.recovery_limit, format);
+    row.output_gap = fault_cell(all[i].gap, scenario.subject.output_gap_limit, format);
+    row.remark = fault_remark(all[i]);
+    row.longest = all[i].recovery.value_or(SeedRange{}).most;
+    if (all[i].gap) table.gap_title = column_title("output gap", scenario.subject.output_gap_limit);
+  }
+  withdraw_unproven(scenario, "recovery-time", &FaultRow::recovery, table.rows);
+  withdraw_unproven(scenario, "output-gap", &FaultRow::output_gap, table.rows);
+  return table;
+}
+
+std::string seeds_text(const std::vector<uint64_t>& seeds) {
+  if (seeds.size() == 1) return fmt::format("seed {}", seeds.front());
+  if (seeds.size() > 2 && seeds.back() - seeds.front() + 1 == seeds.size())
+    return fmt::format("seeds {}..{}", seeds.front(), seeds.back());
+  std::vector<std::string> numbers;
+  numbers.reserve(seeds.size());
+  for (const uint64_t seed : seeds) numbers.push_back(std::to_string(seed));
+  return "seeds " + in_prose(numbers, 5);
+}
+
+}  // namespace wavetank::reports
