@@ -132,7 +132,7 @@ try_packages() {
   local digest release status=0
   # shellcheck disable=SC2154 # real.sh sets real_packages
   need mmdebstrap "${real_packages[@]}" && build_client java || return
-  digest=$(build/release/wavetank run smoke --failures '' | grep -oE '\b[0-9a-f]{32}\b') || return 1
+  digest=$(build/release/wavetank run smoke --seed 1 --failures '' | grep -oE '\b[0-9a-f]{32}\b') || return 1
   for release in $(printf '%s\n' "$(this_release)" trixie | uniq); do
     step "trying the tarball on a bare $release" try_tarball "$release" "$digest" || status=1
     step "trying the wheel on a bare $release" try_wheel "$release" "$digest" || status=1

@@ -10,6 +10,7 @@
 
 #include "env/escape.h"
 #include "reports/answer.h"
+#include "reports/caveats.h"
 #include "reports/check_lines.h"
 #include "reports/drops.h"
 #include "reports/fault_table.h"
@@ -215,7 +216,8 @@ class ShortAnswer {
       return labelled_prose("Remedy:", remedy_answer(run_)) + remedies_text(run_.remedies, options_.width());
     const scenarios::Remedy* const best = best_remedy(run_);
     if (best == nullptr) return labelled_prose("Remedy:", advice());
-    std::string text = wrong_behaviour() != nullptr ? labelled_prose("Why:", advice()) : "";
+    const bool explained = wrong_behaviour() == nullptr && !time_explanation().empty();
+    std::string text = explained ? "" : labelled_prose("Why:", advice());
     text +=
         labelled_prose("Remedy:", remedy_sentence(*best) + (best->price.empty() ? "" : " " + gain_and_price(*best)));
     for (const std::string& line : best->configuration) text += labelled_code("", line);
@@ -303,16 +305,18 @@ std::string caveat_count(const scenarios::SuiteResult& suite) {
         caveats, run.caveats.size() + static_cast<size_t>(waived) + (scenario->subject.unmeasured.empty() ? 0 : 1));
     guessed.insert(scenario->subject.guessed.begin(), scenario->subject.guessed.end());
   }
-  std::set<std::string> accepted;
+  // A named caveat could change the verdict. Those that have done so stand among the reasons.
+  std::set<std::string> named;
   for (const scenarios::ScenarioResult& scenario : suite.scenarios)
     for (const scenarios::ReachedDifference& difference : scenario.differences)
-      if (difference.accepted) accepted.insert(difference.name);
+      if (!is_a_reason(difference, scenario))
+        named.insert(difference.name + (difference.accepted ? " (accepted)" : ""));
   std::vector<std::string> counts;
   if (caveats > 0) counts.push_back((suite.scenarios.size() > 1 ? "Up to " : "") + counted(caveats, "caveat"));
   if (!guessed.empty()) counts.push_back(counted(guessed.size(), "guessed value"));
   if (counts.empty()) return {};
-  return fmt::format("{} (--verbose){}{}.", in_prose(counts),
-                     accepted.empty() ? "" : "; accepted: ", in_prose({accepted.begin(), accepted.end()}, 3));
+  return fmt::format("{} (--verbose){}{}.", in_prose(counts), named.empty() ? "" : "; the real system differs in ",
+                     in_prose({named.begin(), named.end()}, 3));
 }
 
 }  // namespace wavetank::reports

@@ -19,7 +19,8 @@ std::string render_short_answer(const Contents& contents, const TerminalOptions&
 /// The table of faults for a terminal; "" if the scenario has none.
 std::string fault_lines(const ScenarioFigures& one, const TerminalOptions& options);
 
-/// "3 caveats and 22 guessed values (--verbose); accepted: classic-queue-sync."; "" if there are none.
+/// "3 caveats and 22 guessed values (--verbose)", and the names of those that could change a verdict; "" if there are
+/// none.
 std::string caveat_count(const scenarios::SuiteResult& suite);
 
 }  // namespace wavetank::reports

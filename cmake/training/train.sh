@@ -8,4 +8,4 @@ program=$1
 mapfile -t scenarios < <(printf '%s\n' "$2"/scenarios/catalog/*/*/*.yaml | LC_ALL=C sort |
   grep -Ev '/(smoke|checkpoint-interval)\.yaml$' | awk 'NR % 6 == 0')
 # 6: one seed alone may leave a fault without anything to touch.
-"$program" run "${scenarios[@]}" --failures '' -j "$(nproc)" >run.log || (($? == 6))
+"$program" run "${scenarios[@]}" --seed 1 --failures '' -j "$(nproc)" >run.log || (($? == 6))

@@ -30,7 +30,7 @@ SYSTEMS = {
 
 
 def run(program: Path, scenario: str, seconds: int) -> Usage:
-    options = ["-j", "1", "--failures", "", "--set", f"workload.duration={seconds}s"]
+    options = ["-j", "1", "--seed", "1", "--failures", "", "--set", f"workload.duration={seconds}s"]
     with tempfile.TemporaryDirectory() as folder:
         return measure([program, "run", scenario, *options], Path(folder))
 

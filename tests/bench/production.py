@@ -12,7 +12,7 @@ from measuring import measure
 
 JOBS = ("ad-attribution", "account-balances", "user-sessions")
 # The arguments, and the goal in seconds of CPU.
-ROWS = {job: (["run", job], 15) for job in JOBS} | {
+ROWS = {job: (["run", job, "--seed", "1"], 15) for job in JOBS} | {
     "tune": (["tune", "ad-attribution"], 240),
     "compare": (["compare", "user-sessions", "--systems", "flink,kafka-streams,spark", "--seeds", "5"], 240),
 }

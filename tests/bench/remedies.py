@@ -22,7 +22,8 @@ ALL_JOBS = {job: job for job in JOBS} | {path.stem: path for path in FILES}
 
 def remedies_of(program, job, *options):
     with tempfile.TemporaryDirectory() as folder:
-        command = [program, "run", job, "-j", "1", "--timeout", "20min", "--failures", "", "--json", "r.json", *options]
+        command = [program, "run", job, "--seed", "1", "-j", "1", "--timeout", "20min", "--failures", "",
+                   "--json", "r.json", *options]
         measure(command, Path(folder), (0, 1, 6))
         return json.loads((Path(folder) / "r.json").read_text())["runs"][0]["remedies"]
 

@@ -21,7 +21,7 @@ def run(fault, *settings):
     with tempfile.TemporaryDirectory() as folder:
         Path(folder, "s.yaml").write_text(JOB + (f"faults: [{{at: 20s, {fault}}}]\n" if fault else ""))
         sets = [word for setting in settings for word in ("--set", setting)]
-        command = [BINARY, "run", "s.yaml", "--failures", "", "--json", "r.json", *sets]
+        command = [BINARY, "run", "s.yaml", "--seed", "1", "--failures", "", "--json", "r.json", *sets]
         subprocess.run(command, cwd=folder, capture_output=True, check=False)
         return json.loads(Path(folder, "r.json").read_text())["runs"][0]
 

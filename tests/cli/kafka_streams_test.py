@@ -36,7 +36,8 @@ class StreamsCase(unittest.TestCase):
         with tempfile.TemporaryDirectory() as name:
             folder = Path(name)
             (folder / "s.yaml").write_text(f"version: 1\nname: s\nsystem: kafka-streams\n{text}")
-            command = [BINARY, "run", "s.yaml", "--seeds", seeds, "-j", "1", "--failures", "", "--json", "s.json"]
+            command = [BINARY, "run", "s.yaml", "--seeds", seeds, "-j", "1", "--failures", "", "--json", "s.json",
+                       "--verbose"]
             ran = subprocess.run(command + [part for setting in settings for part in ("--set", setting)],
                                  cwd=folder, capture_output=True, text=True, check=False)
             self.assertEqual(ran.returncode, code, ran.stdout + ran.stderr)

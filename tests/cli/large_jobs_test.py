@@ -72,6 +72,8 @@ workload: {duration: 40s, keys: {count: 100M}, sources: {orders: {rate: 4k/s}, c
 
 
 def wavetank(command, scenario, *settings, options=(), code=0):
+    if command == "run" and "--seeds" not in options:
+        options = (*options, "--seed", "1", "--verbose")
     with tempfile.TemporaryDirectory() as folder:
         Path(folder, "job.yaml").write_text(scenario)
         done = subprocess.run([BINARY, command, "job.yaml", *options, *(f"--set={each}" for each in settings)],

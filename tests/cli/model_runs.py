@@ -17,6 +17,11 @@ class ModelRun:
             (folder / "s.yaml").write_text("version: 1\nname: s\n" + text)
             command = [Path(sys.argv[1]).resolve(), "run", "s.yaml", "--failures", "", "--json", "s.json"]
             command += [each if each.startswith("--") else f"--set={each}" for each in settings]
+            # The tests are about the details of one run.
+            if not any(each.startswith("--seed") for each in settings):
+                command.append("--seed=1")
+            if "--verbose" not in settings:
+                command.append("--verbose")
             ran = subprocess.run(command, cwd=folder, capture_output=True, text=True, check=False)
             self.code, self.printed = ran.returncode, ran.stdout + ran.stderr
             results = folder / "s.json"

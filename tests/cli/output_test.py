@@ -112,7 +112,7 @@ class Consumer(Runs):
     def test_an_idle_partition_is_named_and_meets_no_limit(self):
         idle = ("workload.silent.partitions=1", "workload.silent.after=15s")
         view = self.run_text(WINDOWED, *idle)["consumer"]
-        self.assertIn("idle partition in/2 held back the watermark", self.done.stdout)
+        self.assertIn("idle partition in/2 held back the watermark", " ".join(self.done.stdout.split()))
         self.assertTrue(view["longest_gap"]["censored"])
         self.assert_seconds(view["longest_gap"]["length_ns"], 43, 45)
         self.assertEqual((view["latency"]["results"], view["latency"]["censored"]), (25, 20))
@@ -164,7 +164,7 @@ class Consumer(Runs):
     def test_a_limit_below_the_checkpoint_interval_gets_advice_at_its_line(self):
         run = self.run_text(PLAIN + "expect: {latency: {p50: 1500ms, p99: 1500ms}}\n", code=1)
         self.assertRegex(self.finding(run, "latency")["summary"], r"^p99 \S+ s \(limit 1.50 s\)$")
-        self.assertRegex(self.done.stdout, r"(?s)Remedy: +Nothing stalled.*\(s.yaml:6\)")
+        self.assertRegex(self.done.stdout, r"(?s)Why: +Nothing stalled.*\(s.yaml:6\)")
 
     def test_a_suite_has_the_worst_figures_of_its_runs_also_from_shards(self):
         text = PLAIN + "not_simulated: [timers]\nfaults: [{at: 9s, kill: worker-*, restart_after: 1s}]\n"

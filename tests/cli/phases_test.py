@@ -52,7 +52,8 @@ class Case(unittest.TestCase):
 
     def run_job(self, text: str, *options: str, status: int | None = PASSED) -> dict:
         (self.folder / "job.yaml").write_text(text)
-        self.wavetank("run", "job.yaml", "-j", "1", "--json", "r.json", *options, status=status)
+        seed = () if {"--seed", "--seeds", "--usual-failures"} & set(options) else ("--seed", "1")
+        self.wavetank("run", "job.yaml", "-j", "1", "--json", "r.json", "--verbose", *seed, *options, status=status)
         return {} if status == INVALID else json.loads((self.folder / "r.json").read_text())
 
 

@@ -76,7 +76,8 @@ class ShortAnswer(unittest.TestCase):
                 self.assertIn(f">{cell}<", page)
 
     def test_a_limit_that_was_not_checked_gets_no_tick(self):
-        text = self.answer(6, "cluster.workers.count=5", "faults=[{id: short, at: 10s, kill: worker-5, restart_after: 1s}]")
+        idle = "cluster.workers.count=5", "faults=[{id: short, at: 10s, kill: worker-5, restart_after: 1s}]"
+        text = self.answer(6, *idle, "seeds=1")
         self.assertEqual(self.rows["short"][0], "none")
         self.assertNotIn("✓ recovery", text)
 

@@ -205,7 +205,7 @@ class Rules(unittest.TestCase):
         self.assertEqual(difference["name"], name)
         self.assertIn(difference["text"], output)
         self.assertIn(difference["text"], self.result["caveats"])
-        self.assertIn(f"accepted: {name}", self.simulate(PASSED, f"expect.accept=[{name}]"))
+        self.assertIn(f"{name} (accepted)", self.simulate(PASSED, f"expect.accept=[{name}]"))
         self.assertIn(f"did you mean '{name}'", self.simulate(USAGE_ERROR, f"expect.accept=[{name[:-1]}]"))
         self.simulate(PASSED, self.row.harmless)
         self.assertEqual(self.result["differences"], [])

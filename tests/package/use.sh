@@ -5,7 +5,7 @@ wavetank=$1 inputs=$2 digest=$3
 cd "$(mktemp -d)"
 
 "$wavetank" --version
-"$wavetank" run smoke --html report.html | tee smoke.txt
+"$wavetank" run smoke --seed 1 --html report.html | tee smoke.txt
 grep -F "$digest" smoke.txt
 grep -q Dygraph report.html
 

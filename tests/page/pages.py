@@ -61,7 +61,7 @@ class Pages(unittest.TestCase):
 
     @classmethod
     def make_one(cls):
-        return cls.make("one", "run", "worker-crash-partition", "--failures", "")
+        return cls.make("one", "run", "worker-crash-partition", "--seed", "1", "--failures", "")
 
     @classmethod
     def make_many(cls):
