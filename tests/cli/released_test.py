@@ -36,6 +36,11 @@ def lines_of(path):
     return [line for line in path.read_text().splitlines() if not line.startswith("#")]
 
 
+def results_of(release):
+    """The file with the simulated results from which the release also wrote its CSV, its JUnit XML and its history."""
+    return "baseline.json" if release == "7f9db55" else "results.json"
+
+
 def differences(old, new, path=""):
     """Where `new` lacks or changes something of `old`. It may have more members."""
     if isinstance(old, dict) and isinstance(new, dict):
@@ -128,7 +133,9 @@ class Released(unittest.TestCase):
     def test_results_keep_every_member_and_value(self):
         for release in RELEASES:
             self.copy_of(release)
-            for name in (packed.stem for packed in self.folder.glob("*.json.gz")):
+            # The application's results of b55f6dc hold a password, which later releases hide when they read it.
+            stored_files = self.folder.glob("*.json.gz" if release == "b55f6dc" else "**/*.json.gz")
+            for name in [str(packed.relative_to(self.folder).with_suffix("")) for packed in stored_files]:
                 with self.subTest(release=release, file=name):
                     again = json.loads(self.wavetank(0, "report", name, "--format", "json").stdout)
                     # Of another system's tuning, `report` prints the member `tuning`.
@@ -154,10 +161,10 @@ class Released(unittest.TestCase):
                 version = self.history_version()
                 self.wavetank(0, "history", "show", "--db", "history.sqlite", "--json", "shown.json")
                 self.assertEqual(list(differences(self.document("trend.json"), self.document("shown.json"))), [])
-                scenario = self.document("results.json")["scenarios"][0]["name"]
+                scenario = self.document(results_of(release))["scenarios"][0]["name"]
                 build = next(trend["points"][-1]["build"] for trend in self.document("trend.json")["trends"]
                              if trend["scenario"] == scenario)
-                self.wavetank(0, "history", "add", "results.json", "--db", "history.sqlite", "--build", build)
+                self.wavetank(0, "history", "add", results_of(release), "--db", "history.sqlite", "--build", build)
                 self.wavetank(0, "history", "show", "--db", "history.sqlite", "--json", "shown.json")
                 self.assertEqual(list(differences(self.document("trend.json"), self.document("shown.json"))), [])
                 backups = [path.read_bytes() for path in self.folder.glob("*.bak")]
@@ -174,8 +181,8 @@ class Released(unittest.TestCase):
         for release in RELEASES:
             with self.subTest(release=release):
                 self.copy_of(release)
-                self.wavetank(0, "report", "results.json", "--junit", "again.xml")
-                source = "remedies.json" if release == "b55f6dc" else "results.json"
+                self.wavetank(0, "report", results_of(release), "--junit", "again.xml")
+                source = "remedies.json" if release == "b55f6dc" else results_of(release)
                 self.wavetank(0, "report", source, "--csv", "again.csv")
                 old, new = rows("recoveries.csv"), rows("again.csv")
                 self.assertEqual(list(differences(old, new)), [])
