@@ -67,7 +67,7 @@ std::optional<ParsedCommandLine> refuse_unknown_command(const CLI::App& app, std
   const std::string& word = arguments.front();
   const std::string outer = words_of(app);
   if (word.starts_with("-")) {
-    std::vector<std::string> options = {"--help"};
+    std::vector<std::string> options = {"--help", "--help-all"};
     if (outer.empty()) options.emplace_back("--version");
     if (word == "-h" || std::ranges::find(options, word) != options.end()) return std::nullopt;
     return usage_error(

@@ -1,8 +1,9 @@
-// Long lists of options in groups, the common ones first, and without CLI11's own notation.
+// `--help` shows a command's main options, and `--help-all` all of them in groups, without CLI11's own notation.
 #include "cli/help_format.h"
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
+#include <iterator>
 #include <memory>
 #include <sstream>
 #include <string>
@@ -10,6 +11,9 @@
 #include <utility>
 #include <vector>
 
+#include "cli/main_options.h"
+#include "cli/program.h"
+#include "env/check.h"
 #include "reports/wrapped.h"
 
 namespace wavetank::cli {
@@ -26,14 +30,11 @@ struct HelpGroupRow {
   const char* options;  ///< in the order of the help; a command need not have them all
 };
 
-/// The groups that a command declares itself follow the first of these.
+/// These follow the main options and the groups that a command declares itself.
 constexpr HelpGroupRow kHelpGroups[] = {
-    {"Common options",
-     "--check --install-kafka --install-flink --system --fault --at --budget --runs --seed --seeds --set "
-     "--usual-failures --only "
-     "--remedies --html --jobs --verbose --help"},
-    {"Selecting runs", "--tag --filter --failed --shard"},
-    {"Generating plans", "--vary-settings --list-settings --no-faults --corpus"},
+    {"Installation", "--install-flink"},
+    {"Selecting runs", "--seed --seeds --only --tag --filter --failed --shard"},
+    {"Generating plans", "--list-settings --no-faults --corpus"},
     {"Failures", "--failures --worst --shrink --max-fail --accept-setting --anchored --timeline"},
     {"Reports",
      "--json --junit --csv --title --baseline --noise-floor --format --profile --prometheus --openmetrics "
@@ -56,13 +57,16 @@ std::vector<HelpGroup> declared_groups(const CLI::App& command) {
   return groups;
 }
 
-/// Moves the options of `row` out of `rest`.
-HelpGroup take_group(const HelpGroupRow& row, std::vector<const CLI::Option*>& rest) {
-  HelpGroup group{row.title, {}};
+std::vector<std::string> option_names_in(const HelpGroupRow& row) {
   std::istringstream names(row.options);
-  for (std::string name; names >> name;) {
-    const auto found =
-        std::ranges::find_if(rest, [&](const CLI::Option* option) { return option->get_name() == name; });
+  return {std::istream_iterator<std::string>(names), {}};
+}
+
+/// Moves the options called `names` out of `rest`.
+HelpGroup take_group(std::string title, const std::vector<std::string>& names, std::vector<const CLI::Option*>& rest) {
+  HelpGroup group{std::move(title), {}};
+  for (const std::string& name : names) {
+    const auto found = std::ranges::find_if(rest, [&](const CLI::Option* option) { return option->check_name(name); });
     if (found == rest.end()) continue;
     group.options.push_back(*found);
     rest.erase(found);
@@ -70,6 +74,7 @@ HelpGroup take_group(const HelpGroupRow& row, std::vector<const CLI::Option*>& r
   return group;
 }
 
+/// The groups of `--help-all`.
 std::vector<HelpGroup> help_groups(const CLI::App& command) {
   std::vector<HelpGroup> groups = declared_groups(command);
   const auto ungrouped = std::ranges::find(groups, kUngrouped, &HelpGroup::title);
@@ -78,10 +83,44 @@ std::vector<HelpGroup> help_groups(const CLI::App& command) {
     return groups;
   std::vector<const CLI::Option*> rest = std::move(ungrouped->options);
   groups.erase(ungrouped);
-  for (const HelpGroupRow& row : kHelpGroups)
-    groups.insert(&row == &kHelpGroups[0] ? groups.begin() : groups.end(), take_group(row, rest));
+  std::vector<std::string> common = main_options_of(command.get_name());
+  common.insert(common.end(), {"--set", "--jobs", "--help", "--help-all"});
+  groups.insert(groups.begin(), take_group("Common options", common, rest));
+  for (const HelpGroupRow& row : kHelpGroups) groups.push_back(take_group(row.title, option_names_in(row), rest));
   groups.push_back({"Advanced", std::move(rest)});
   return groups;
+}
+
+/// The options of `--help`; empty if it shows all.
+std::vector<const CLI::Option*> main_options(const CLI::App& command) {
+  if (command.get_parent() == nullptr) return {};
+  std::vector<const CLI::Option*> options;
+  for (const std::string& name : main_options_of(command.get_name())) {
+    const CLI::Option* const option = command.get_option_no_throw(name);
+    CHECK(option != nullptr || !program().built_in, "'{}' lacks its main option {}", command.get_name(), name);
+    if (option != nullptr) options.push_back(option);
+  }
+  if (!options.empty()) options.push_back(command.get_help_all_ptr());
+  return options;
+}
+
+/// `text` without the examples that use an option of `command` which is not among those `shown`.
+std::string without_advanced_examples(const std::string& text, const CLI::App& command,
+                                      const std::vector<const CLI::Option*>& shown) {
+  const auto is_hidden = [&](const std::string& word) {
+    const CLI::Option* const option =
+        word.starts_with("--") ? command.get_option_no_throw(word.substr(0, word.find('='))) : nullptr;
+    return option != nullptr && std::ranges::find(shown, option) == shown.end();
+  };
+  std::string kept;
+  std::istringstream lines(text);
+  for (std::string line; std::getline(lines, line);) {
+    for (std::string next; line.ends_with('\\') && std::getline(lines, next);) line += "\n" + next;
+    std::istringstream words(line);
+    if (!line.starts_with("  wavetank ") || std::none_of(std::istream_iterator<std::string>(words), {}, is_hidden))
+      kept += line + "\n";
+  }
+  return kept;
 }
 
 class HelpFormatter final : public CLI::Formatter {
@@ -90,9 +129,12 @@ class HelpFormatter final : public CLI::Formatter {
 
   std::string make_help(const CLI::App* command, std::string name, CLI::AppFormatMode mode) const override {
     std::string text = make_description(command) + make_usage(command, std::move(name)) + make_positionals(command);
+    if (const auto shown = main_options(*command); mode != CLI::AppFormatMode::All && !shown.empty())
+      return without_advanced_examples(text + make_group("Common options", false, shown) + "\n" + make_footer(command),
+                                       *command, shown);
     for (const HelpGroup& group : help_groups(*command))
       if (!group.options.empty()) text += make_group(group.title, false, group.options);
-    return text + make_subcommands(command, mode) + "\n" + make_footer(command);
+    return text + make_subcommands(command, CLI::AppFormatMode::Normal) + "\n" + make_footer(command);
   }
 
   /// Without the "{auto}" that follows a flag with an optional value.
@@ -116,6 +158,9 @@ class HelpFormatter final : public CLI::Formatter {
 
 }  // namespace
 
-void use_help_format(CLI::App& app) { app.formatter(std::make_shared<HelpFormatter>()); }
+void use_help_format(CLI::App& app) {
+  app.formatter(std::make_shared<HelpFormatter>());
+  app.set_help_all_flag("--help-all", "Show all options");
+}
 
 }  // namespace wavetank::cli

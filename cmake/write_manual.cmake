@@ -2,7 +2,7 @@
 
 # Adds the help of a command as it stands, and of those below it, which the program lists as it does for shells.
 function(add_command)
-  execute_process(COMMAND ${program} ${ARGN} --help OUTPUT_VARIABLE help COMMAND_ERROR_IS_FATAL ANY)
+  execute_process(COMMAND ${program} ${ARGN} --help-all OUTPUT_VARIABLE help COMMAND_ERROR_IS_FATAL ANY)
   string(REPLACE "\\" "\\e" page "${help}")
   string(REPLACE "-" "\\-" page "${page}")
   string(REGEX REPLACE "\n([.'])" "\n\\\\&\\1" page "${page}")

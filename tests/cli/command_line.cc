@@ -246,7 +246,7 @@ std::vector<std::string> words_of(const std::string& example) {
 
 TEST(CommandLine, every_example_of_every_help_is_understood) {
   for (const char* command : kCommands) {
-    std::istringstream help(parse(std::string(command) + " --help").output);
+    std::istringstream help(parse(std::string(command) + " --help-all").output);
     size_t examples = 0;
     for (std::string line; std::getline(help, line);) {
       const size_t begin = line.find_first_not_of(' ');

@@ -101,20 +101,20 @@ class CommonKeys(Case):
 class Help(Case):
     def test_the_common_options_come_first(self):
         for command, option in ("run", "--seeds"), ("explore", "--budget"), ("sweep", "--fault"), ("test", "--check"):
-            first = self.wavetank(f"{command} --help").split("\n\n")[2]
+            first = self.wavetank(f"{command} --help-all").split("\n\n")[2]
             self.assertTrue(first.startswith("Common options:\n"), first)
             self.assertIn(f"\n  {option} ", first)
 
     def test_every_option_is_listed_once_in_plain_notation(self):
         for command in "run", "explore", "sweep", "test", "verify", "tune", "history add":
-            text = self.wavetank(f"{command} --help")
+            text = self.wavetank(f"{command} --help-all")
             self.assertNotRegex(text, r"REQUIRED|Needs:|--[a-z]+\{")
             listed = re.findall(r"--[a-z-]+", " ".join(re.findall(r"(?m)^  (-\S+)", text)))
             offered = re.findall(r"(?m)^--[a-z-]+", self.wavetank(f"complete {command} --"))
             self.assertCountEqual(listed, offered)
 
     def test_the_defaults_of_real_runs_are_shown(self):
-        text = " ".join(self.wavetank("explore --help").split())
+        text = " ".join(self.wavetank("explore --help-all").split())
         self.assertIn("(default: 2m; with --real, 1h)", text)
         self.assertIn("(default: 50; with --real, 1)", text)
 

@@ -48,7 +48,7 @@ COMMANDS = {
 
 def file_options(*command):
     """The options of the type FILE, by command, from the help."""
-    text = subprocess.run([BINARY, *command, "--help"], capture_output=True, text=True, check=True).stdout
+    text = subprocess.run([BINARY, *command, "--help-all"], capture_output=True, text=True, check=True).stdout
     options = re.findall(r"^ +(?:-\w, ?)? *(--[a-z-]+) FILE", text, re.M)
     found = {" ".join(command): options} if options else {}
     if re.search(r"Usage: .* COMMAND", text):

@@ -393,7 +393,7 @@ expect: {{recovery_time: {{max: 1s}}}}
     @classmethod
     def formats(cls):
         """The documents that `run` offers; events and rows of a single run are none for results."""
-        offered = re.findall(r"--(\w+) FILE +Writes? ", cls.run_wavetank("run", "--help").stdout)
+        offered = re.findall(r"--(\w+) FILE +Writes? ", cls.run_wavetank("run", "--help-all").stdout)
         return [name for name in offered if name not in ("trace", "rows", "calibrate")]
 
     def read(self, name):

@@ -20,7 +20,7 @@ class UserProgram : public testing::Test {
 
 TEST_F(UserProgram, the_help_names_it_and_nothing_of_the_built_in_engine) {
   for (const char* command : {"run", "list", "init", "validate", "explain", "explore", "sweep", "shrink", "replay"}) {
-    const std::string help = parse_command_line({command, "--help"}).output;
+    const std::string help = parse_command_line({command, "--help-all"}).output;
     EXPECT_NE(help.find(std::string("  build/counter ") + command), std::string::npos) << help;
     for (const char* foreign : {"wavetank ", "smoke", "checkpoint"})
       EXPECT_EQ(help.find(foreign), std::string::npos) << help;

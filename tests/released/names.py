@@ -91,7 +91,8 @@ def names(program, catalogue):
             found.update(f"{kind} {value}" for value in values)
 
         for command in ("", *COMMANDS):
-            text = output(*command.split(), "--help")
+            # Releases up to 0.4.0 have no --help-all, and show all options with --help.
+            text = output(*command.split(), "--help-all") or output(*command.split(), "--help")
             if command and f"wavetank {command}" in text:
                 add("command", [command])
             for flags in re.findall(r"(?m)^ {1,4}(-[-\w]+(?:, ?-[-\w]+)*)", text):
