@@ -12,6 +12,7 @@
 #include "scenarios/text/real_settings.h"
 #include "scenarios/text/scenario_table.h"
 #include "scenarios/text/section_reader.h"
+#include "scenarios/text/short_forms.h"
 #include "scenarios/text/syntax_extension.h"
 #include "scenarios/text/tree_writer.h"
 #include "wavetank/system.h"
@@ -178,11 +179,17 @@ std::vector<std::string> base_files_of(const std::string& path) {
 }
 
 Node merged_tree(const Sources& sources, const Scenario& scenario) {
-  if (sources.files.size() == 1) return sources.files.front().root;
+  const ShortForms& short_forms = short_forms_of(scenario);
+  if (sources.files.size() == 1) {
+    Node root = sources.files.front().root;
+    short_forms.expand(root);
+    return root;
+  }
   const std::filesystem::path folder = std::filesystem::path(sources.files.front().file).parent_path();
   Node merged{.kind = Node::Kind::kMap};
   for (size_t i = sources.files.size(); i-- > 0;) {
     Node own = sources.files[i].root;
+    short_forms.expand(own);
     shift_lines(own, static_cast<int>(i) * Sources::kLinesPerFile);
     erase_key(own, "extends");
     for (const char* key : {"name", "summary", "reproduces"}) erase_key(merged, key);

@@ -10,6 +10,7 @@
 #include "env/limits.h"
 #include "env/trimmed.h"
 #include "faults/trigger.h"
+#include "scenarios/text/corrections.h"
 #include "scenarios/text/fields.h"
 
 namespace wavetank::scenarios {
@@ -23,6 +24,19 @@ std::vector<std::string> kind_names() {
   std::vector<std::string> names;
   for (const FaultKind& kind : faults::all_fault_kinds()) names.emplace_back(kind.name);
   return names;
+}
+
+/// The plan's checks speak of `names`, as a terminal does; here names stand in quotes.
+std::string in_quotes(std::string text) {
+  std::ranges::replace(text, '`', '\'');
+  return text;
+}
+
+/// The fault kind that `value` names, as in `type: crash`; "" if it names none.
+std::string kind_named_by(const Node& value) {
+  if (faults::find_fault_kind(value.text) != nullptr) return value.text;
+  const std::vector<std::string> kinds = synonyms_among(value.text, kind_names());
+  return kinds.empty() ? "" : kinds.front();
 }
 
 /// Reads one entry of the list.
@@ -51,6 +65,13 @@ class FaultReader {
     return found == places_.end() ? place_ : found->second;
   }
   bool complete() const { return kind_ != nullptr; }
+  /// The hint for a mistake that the plan's checks have found in this fault, which is complete.
+  std::string hint_for(const faults::PlanMistake& mistake, const faults::Roster& roster) const {
+    const bool in_target = mistake.key == kind_->scalar_key &&
+                           (mistake.key == "nodes" || mistake.key == "link" || mistake.key == "groups");
+    const std::string own = in_target ? hint_for_plain_target(reader_, *kind_, *node_.find(kind_->name), roster) : "";
+    return own.empty() ? in_quotes(mistake.hint) : own;
+  }
 
  private:
   void remember(const Node::Entry& entry) {
@@ -89,12 +110,17 @@ class FaultReader {
       return reader_.report(place_of(entry), fmt::format("'{}' belongs inside 'on'", entry.key),
                             fmt::format("for example on: {{event: {}, {}: {}}}", event_text(*this->entry("on")),
                                         entry.key, entry.value.text));
+    if (const std::string meant = kind_ == nullptr ? kind_named_by(entry.value) : ""; !meant.empty())
+      return reader_.report(
+          place_of(entry), fmt::format("unknown key '{}' in a fault", entry.key),
+          fmt::format("the kind of a fault is a key, as in `{0}: …`; see `wavetank explain {0}`", meant));
     std::vector<std::string> known = kind_ == nullptr ? kind_names() : keys_of(*kind_->arguments);
     for (const OptionTable* table : {&fault_options(), &time_trigger_options()})
       for (const std::string& key : keys_of(*table)) known.push_back(key);
     known.insert(known.end(), {"on", "after", "until"});
     if (kind_ == nullptr) known.insert(known.end(), {"for", "restart_after"});
-    if (kind_ != nullptr && !kind_->lasting_key.empty()) known.emplace_back(kind_->lasting_key);
+    if (kind_ != nullptr && !kind_->lasting_key.empty()) known.emplace_back("for");
+    if (kind_ != nullptr && kind_->lasting_key == "restart_after") known.emplace_back("restart_after");
     reader_.unknown_key(entry, kind_ == nullptr ? "a fault" : fmt::format("a {} fault", kind_->name), known);
   }
 
@@ -116,17 +142,24 @@ class FaultReader {
 
   void read_lasting(const Node::Entry& entry) {
     if (kind_ != nullptr && entry.key != kind_->lasting_key) {
-      const std::string_view right = kind_->arguments->find("downtime") != nullptr ? "downtime" : kind_->lasting_key;
-      reader_.report(place_of(entry),
-                     right.empty() ? fmt::format("{} is instantaneous and does not take '{}'", kind_->name, entry.key)
-                                   : fmt::format("{} takes '{}', not '{}'", kind_->name, right, entry.key));
-      return;
+      if (kind_->lasting_key != "restart_after") return refuse_lasting(entry);
+      if (this->entry("restart_after") != nullptr)
+        return reader_.report(place_of(entry), "'for' and 'restart_after' are the same setting", "remove one of them");
     }
     static const OptionTable table("fault", {option("for", &Trigger::at, "Duration of the fault.")});
     Trigger lasting;
     const size_t before = reader_.reported();
     reader_.read_value(table.options().front(), entry.value, place_of(entry), &lasting);
     if (reader_.reported() == before) fault_.lasting = lasting.at;
+  }
+
+  void refuse_lasting(const Node::Entry& entry) {
+    const std::string_view right = kind_->arguments->find("downtime") != nullptr ? "downtime" : kind_->lasting_key;
+    if (right.empty())
+      return reader_.report(place_of(entry),
+                            fmt::format("{} is instantaneous and does not take '{}'", kind_->name, entry.key));
+    reader_.report(place_of(entry), fmt::format("{} takes '{}', not '{}'", kind_->name, right, entry.key),
+                   "write: " + corrected_line(reader_, place_of(entry), entry.key, right));
   }
 
   void add_setting(const Option& option, const Node::Entry& entry) {
@@ -280,12 +313,6 @@ class FaultReader {
   bool unknown_ = false;
 };
 
-/// The plan's checks speak of `names`, as a terminal does; here names stand in quotes.
-std::string in_quotes(std::string text) {
-  std::ranges::replace(text, '`', '\'');
-  return text;
-}
-
 }  // namespace
 
 faults::FaultPlan read_faults(SectionReader& reader, const Node& node, Place place, const faults::Roster& roster,
@@ -316,7 +343,7 @@ faults::FaultPlan read_faults(SectionReader& reader, const Node& node, Place pla
     const Place where = fault.place_of_key(mistake.key);
     const bool about_all = mistake.key.empty() && had_problem[mistake.fault];
     if (!fault.complete() || about_all || reader.reported_at(where)) continue;
-    reader.report(where, in_quotes(mistake.message), in_quotes(mistake.hint));
+    reader.report(where, in_quotes(mistake.message), fault.hint_for(mistake, roster));
   }
   return plan;
 }

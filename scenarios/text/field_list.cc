@@ -8,6 +8,8 @@
 
 #include "faults/plan.h"
 #include "scenarios/text/scenario_table.h"
+#include "scenarios/text/short_faults.h"
+#include "scenarios/text/short_forms.h"
 #include "scenarios/text/syntax_extension.h"
 
 namespace wavetank::scenarios {
@@ -56,17 +58,22 @@ void FieldList::add_faults() {
   add("faults[].for", OptionType::kDuration,
       "Duration of the fault. By default it lasts until all faults are healed at the end of the run.");
   add("faults[].restart_after", OptionType::kDuration,
-      "Time until the node restarts. Takes the place of `for` in kill, stop, power_off and replace.");
+      "Time until the node restarts, in kill, stop, power_off and replace. There, `for` means the same.");
   add("faults[].anchor", OptionType::kSection,
       "Written into reproducers: the event, in the form of `on`, at which a different build starts this fault.");
   add("faults[].until", OptionType::kText, "End the fault at this event, in the form of `on`, or after this duration.");
   for (const faults::FaultKind& kind : faults::all_fault_kinds()) {
     std::string summary(kind.summary);
     if (!kind.scalar_key.empty()) summary += fmt::format(" A plain value sets `{}`.", kind.scalar_key);
+    if (const Option* const amount = amount_of(kind))
+      summary += fmt::format(" If it is {}, it sets `{}`.", describe(amount->type), amount->name);
     const std::string path = fmt::format("faults[].{}", kind.name);
     add(path, OptionType::kSection, std::move(summary));
     add_table(path, *kind.arguments);
   }
+  for (const KindAlias& alias : kKindAliases)
+    add(fmt::format("faults[].{}", alias.name), OptionType::kSection,
+        fmt::format("Another name for `{}`.", alias.kind));
 }
 
 namespace {
@@ -87,7 +94,10 @@ std::vector<Field> all_fields(std::span<const SystemKind> systems) {
   std::vector<Field> all;
   for (const SystemKind& kind : systems) {
     const bool first = all.empty();
+    const ShortForms& short_forms = short_forms_of(Scenario(kind));
     for (Field& field : FieldList(kind).take()) {
+      if (const std::string sentence = short_forms.describe(field.path); !sentence.empty())
+        field.summary += " " + sentence;
       const auto same = std::ranges::find(all, field.path, &Field::path);
       if (first) {
         all.push_back(std::move(field));

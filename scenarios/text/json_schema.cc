@@ -7,6 +7,8 @@
 #include "scenarios/text/fields.h"
 #include "scenarios/text/map_schema.h"
 #include "scenarios/text/scenario_table.h"
+#include "scenarios/text/short_faults.h"
+#include "scenarios/text/short_forms.h"
 #include "scenarios/text/syntax_extension.h"
 
 namespace wavetank::scenarios {
@@ -31,12 +33,36 @@ SchemaJson fault_schema() {
     map.properties[std::string(kind.name)] = schema::described(std::move(settings), kind.summary);
     one_kind.push_back(schema::requires_key(kind.name));
   }
+  for (const KindAlias& alias : kKindAliases) {
+    SchemaJson settings = map.properties[std::string(alias.kind)];
+    map.properties[std::string(alias.name)] = std::move(settings);
+    one_kind.push_back(schema::requires_key(alias.name));
+  }
   return {{"type", "object"},
           {"properties", map.properties},
           {"oneOf", std::move(one_kind)},
           {"anyOf",
            SchemaJson::array({schema::requires_key("at"), schema::requires_key("every"), schema::requires_key("on"),
                               schema::requires_key("after"), schema::requires_key("phase")})}};
+}
+
+/// Allows the short forms in `value`, the schema at `path`, and below it. The keys of a map stay where scripts read
+/// them.
+void allow_short_forms(SchemaJson& value, const std::string& path, const ShortForms& short_forms) {
+  if (!value.is_object()) return;
+  if (value.contains("allOf")) return allow_short_forms(value["allOf"][0], path, short_forms);
+  if (value.contains("properties"))
+    for (const auto& member : value["properties"].items())
+      allow_short_forms(member.value(), short_forms.path_below(path, member.key()), short_forms);
+  if (value.contains("additionalProperties"))
+    allow_short_forms(value["additionalProperties"], short_forms.path_below(path, "NAME"), short_forms);
+  SchemaJson forms = SchemaJson::array({schema::of_type("object")});
+  for (const Field* key : short_forms.main_keys(path))
+    forms.push_back(type_schema(Option{.type = key->type, .choices = key->choices}));
+  if (short_forms.takes_names(path)) forms.push_back({{"type", "array"}, {"items", schema::of_type("string")}});
+  if (forms.size() == 1) return;
+  value.erase("type");
+  value["anyOf"] = std::move(forms);
 }
 
 /// Removes `keyword` from `tree` and all its subschemas.
@@ -70,6 +96,7 @@ SchemaJson system_schema(const SystemKind& kind) {
   map.value_of("faults") = {{"type", "array"}, {"items", fault_schema()}};
   if (const SyntaxExtension* const syntax = syntax_extension_of(defaults)) syntax->extend_schema("", map);
   SchemaJson scenario = map.json();
+  allow_short_forms(scenario, "", short_forms_of(defaults));
   allow_inheritance(scenario);
   return scenario;
 }

@@ -17,6 +17,7 @@
 #include "scenarios/text/retired_keys.h"
 #include "scenarios/text/scale_extension.h"
 #include "scenarios/text/secrets_from.h"
+#include "scenarios/text/short_forms.h"
 #include "scenarios/text/syntax_extension.h"
 #include "scenarios/text/system_alias.h"
 #include "scenarios/text/tree_writer.h"
@@ -105,11 +106,12 @@ ReadResult read_scenario_text(std::span<const SystemKind> systems, const std::st
   if (kind == nullptr) return result;
   Scenario scenario(*kind);
   Node root = merged_tree(sources, scenario);
-  RealFileReport linked = merge_real_files(root, sources, kind->name, overrides);
+  const std::vector<std::string> long_overrides = short_forms_of(scenario).long_overrides(root, overrides);
+  RealFileReport linked = merge_real_files(root, sources, kind->name, long_overrides);
   if (!linked.problems.empty()) return {std::nullopt, std::move(linked.problems)};
   result.notes = std::move(linked.notes);
   std::ranges::move(restore_secrets(root, sources, scenario), std::back_inserter(result.notes));
-  const std::vector<std::string> settings = translate_overrides(root, kind->name, overrides, result.problems);
+  const std::vector<std::string> settings = translate_overrides(root, kind->name, long_overrides, result.problems);
   SectionReader reader(sources, settings);
   scenario.path = path;
   scenario.linked_settings = std::move(linked.settings);

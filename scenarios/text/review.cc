@@ -10,6 +10,7 @@
 #include "scenarios/text/extends.h"
 #include "scenarios/text/scale_extension.h"
 #include "scenarios/text/section_reader.h"
+#include "scenarios/text/short_forms.h"
 #include "scenarios/text/without_effect.h"
 #include "wavetank/system.h"
 
@@ -53,7 +54,9 @@ std::vector<Problem> advice_on_faults(const Scenario& scenario) {
 }
 
 AdviceList::AdviceList(const Scenario& scenario)
-    : scenario_(scenario), document_(parse_document(scenario.path, scenario.text)) {}
+    : scenario_(scenario), document_(parse_document(scenario.path, scenario.text)) {
+  short_forms_of(scenario).expand(document_.root);
+}
 
 bool AdviceList::has_key(std::string_view key) const {
   const Node* node = &document_.root;

@@ -6,26 +6,13 @@
 
 #include <algorithm>
 
+#include "scenarios/text/corrections.h"
 #include "scenarios/text/fields.h"
 #include "scenarios/text/override.h"
 
 namespace wavetank::scenarios {
 
 namespace {
-
-/// "engine.checkpoint.interval or engine.heartbeat.interval": where keys called so belong; "" if there is none.
-std::string places_of(std::string_view key, const SystemKind& kind) {
-  constexpr size_t kMost = 4;
-  std::vector<std::string> paths;
-  for (const Field& field : all_fields({&kind, 1})) {
-    const size_t dot = field.path.rfind('.');
-    if (field.path.find("[]") == std::string::npos && dot != std::string::npos &&
-        std::string_view(field.path).substr(dot + 1) == key)
-      paths.push_back(field.path);
-  }
-  if (paths.size() > kMost) paths.resize(kMost);
-  return fmt::format("{}", fmt::join(paths, " or "));
-}
 
 /// What an option's value must be, in words.
 std::string described(const Option& option) {
@@ -82,12 +69,8 @@ bool SectionReader::reported_at(Place place) const {
 void SectionReader::unknown_key(const Node::Entry& entry, std::string_view section,
                                 std::span<const std::string> known) {
   if (reported_ >= kMostProblems) return report(place_of(entry), {});  // only counted, so skip the search for a hint
-  std::string hint = did_you_mean(entry.key, known);
-  if (hint.empty() && kind_ != nullptr)
-    if (const std::string places = places_of(entry.key, *kind_); !places.empty())
-      hint = fmt::format("did you mean {}?", places);
-  if (hint.empty()) hint = fmt::format("known keys: {}", fmt::join(known, ", "));
-  report(place_of(entry), fmt::format("unknown key '{}' in {}", entry.key, section), std::move(hint));
+  report(place_of(entry), fmt::format("unknown key '{}' in {}", entry.key, section),
+         hint_for_unknown_key(entry.key, section, known, kind_));
 }
 
 bool SectionReader::expect_map(const Node& node, std::string_view name, Place key, std::string hint) {
@@ -184,8 +167,9 @@ void SectionReader::require(const OptionTable& table, const Node& map, Place pla
 }
 
 void SectionReader::read(const OptionTable& table, const Node& map, Place place, void* object, const Special& special) {
+  const bool plain = map.kind == Node::Kind::kScalar || map.kind == Node::Kind::kList;
+  if (!expect_map(map, table.name(), place, plain ? hint_for_plain_section(*this, table, map) : "")) return;
   const std::vector<std::string> keys = keys_of(table);
-  if (!expect_map(map, table.name(), place, fmt::format("known keys: {}", fmt::join(keys, ", ")))) return;
   for (const Node::Entry& entry : map.entries) {
     if (repeated(map, entry) || (special && special(entry))) continue;
     const Option* option = table.find(entry.key);

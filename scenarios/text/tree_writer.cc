@@ -11,18 +11,6 @@ namespace {
 
 constexpr size_t kWidestFlowValue = 80;
 
-std::string flow_yaml(const Node& node) {
-  if (node.kind == Node::Kind::kNull) return "null";
-  if (node.kind == Node::Kind::kScalar) return escape::yaml(node.text);
-  std::vector<std::string> parts;
-  parts.reserve(node.items.size() + node.entries.size());
-  for (const Node& item : node.items) parts.push_back(flow_yaml(item));
-  for (const Node::Entry& entry : node.entries)
-    parts.push_back(fmt::format("{}: {}", escape::yaml(entry.key), flow_yaml(entry.value)));
-  return node.kind == Node::Kind::kList ? fmt::format("[{}]", fmt::join(parts, ", "))
-                                        : fmt::format("{{{}}}", fmt::join(parts, ", "));
-}
-
 void append_block_yaml(const Node& map, const std::string& indent, std::string& text) {
   for (const Node::Entry& entry : map.entries) {
     const std::string flow = flow_yaml(entry.value);
@@ -38,6 +26,18 @@ void append_block_yaml(const Node& map, const std::string& indent, std::string& 
 }
 
 }  // namespace
+
+std::string flow_yaml(const Node& node) {
+  if (node.kind == Node::Kind::kNull) return "null";
+  if (node.kind == Node::Kind::kScalar) return escape::yaml(node.text);
+  std::vector<std::string> parts;
+  parts.reserve(node.items.size() + node.entries.size());
+  for (const Node& item : node.items) parts.push_back(flow_yaml(item));
+  for (const Node::Entry& entry : node.entries)
+    parts.push_back(fmt::format("{}: {}", escape::yaml(entry.key), flow_yaml(entry.value)));
+  return node.kind == Node::Kind::kList ? fmt::format("[{}]", fmt::join(parts, ", "))
+                                        : fmt::format("{{{}}}", fmt::join(parts, ", "));
+}
 
 std::string yaml_of(const Node& root) {
   std::string text;

@@ -12,6 +12,8 @@
 namespace wavetank::pipeline {
 namespace {
 
+constexpr const char* kExactlyOnceSummary = "`true` is short for `guarantee: exactly_once`, and `false` for `none`.";
+
 void add_vertex_fields(const std::string& path, engine::VertexKind kind, scenarios::FieldList& fields) {
   const std::string name = path + ".NAME";
   fields.add(name, OptionType::kSection, "A name of your choice.");
@@ -70,6 +72,7 @@ void PipelineSystem::add_fields(const std::string& path, scenarios::FieldList& f
   if (path == "workload.sources")
     fields.add(path + ".NAME", OptionType::kSection,
                "Takes the same keys as `workload`. " + workload_options().find("sources")->summary);
+  if (path == "expect") fields.add("expect.exactly_once", OptionType::kBoolean, kExactlyOnceSummary);
   if (path == "rescale") fields.add_table("rescale[]", rescale_step_options());
   if (path == "expect.sinks") {
     fields.add(path + ".NAME", OptionType::kSection, "The name of one of the job's sinks.");
@@ -97,7 +100,7 @@ void PipelineSystem::extend_schema(const std::string& path, scenarios::MapSchema
   if (path == "expect") {
     map.value_of("sinks") = scenarios::schema::named(scenarios::table_schema(sink_expectation_options()));
     map.properties["exactly_once"] =
-        scenarios::schema::deprecated(scenarios::schema::of_type("boolean"), "Use `guarantee` instead.");
+        scenarios::schema::described(scenarios::schema::of_type("boolean"), kExactlyOnceSummary);
   }
 }
 

@@ -157,7 +157,11 @@ TEST(Schema, refuses_what_a_scenario_must_not_say) {
   EXPECT_EQ(refusal("{extends: base.yaml, name: a, job: {sinks: {out: {partitions: 2}}}}"), "");
   EXPECT_NE(refusal("{extends: base.yaml, name: a, job: {sinks: {out: {partition: 2}}}}"), "");
   EXPECT_NE(with("5/s", "5"), "");
-  EXPECT_NE(with("sources: \\{\\}", "sources: []"), "");
+  EXPECT_NE(with("sources: \\{\\}", "sources: [{}]"), "");
+  EXPECT_EQ(with("sources: \\{\\}", "sources: [views]"), "");
+  EXPECT_EQ(with("\\{rate: 5/s\\}", "5/s, cluster: {workers: 3}, expect: {recovery_time: 60s}"), "");
+  EXPECT_NE(with("\\{rate: 5/s\\}", "5/s, expect: {recovery_time: 60}"), "");
+  EXPECT_EQ(with("workload: \\{rate: 5/s\\}", "faults: [{at: 1s, crash: a, for: 1s}]"), "");
   EXPECT_NE(with("workload: \\{rate: 5/s\\}", "faults: [{at: 1s, kill: a, pause: b}]"), "");
   EXPECT_EQ(with("workload: \\{rate: 5/s\\}", "faults: [{at: 1s, kill: a}]"), "");
 }
