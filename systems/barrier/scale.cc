@@ -16,6 +16,7 @@ constexpr Duration kTimeForCheckpoint = 500_ms;
 /// CPU time of the simulation, in seconds.
 constexpr double kCostOfChannelFlush = 1e-6;
 constexpr double kCostOfChannelBarrier = 10e-6;
+constexpr double kCostOfSnapshotByte = 3e-9;
 
 Time first_checkpoint(const engine::StartupConfig& startup) {
   return Time{} + startup.first_tasks + startup.warmup + kTimeToDeploy;
@@ -86,6 +87,7 @@ pipeline::ScaleRules BarrierSystem::scale_rules() const {
       .cold_because = copies.count > 1 ? "pipeline copies" : "",
       .idle_cost = channels * (kCostOfChannelFlush / pipeline::seconds_in(flush) +
                                kCostOfChannelBarrier / pipeline::seconds_in(interval)),
+      .snapshot_byte_cost = engine.checkpoint.incremental ? 0 : kCostOfSnapshotByte,
       .checkpoints_to_store = true,
       .watermark_delay = std::max(unnoticed_delay(*this) - engine.watermark_interval, 0_s)};
 }

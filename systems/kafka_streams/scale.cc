@@ -23,6 +23,8 @@ constexpr CpuTime kLongestRecord = CpuTime::of(500_ms);
 constexpr double kHistoryRecordCost = 30e-6;
 constexpr double kLiveRecordCost = 200e-6;
 constexpr double kCommittedRecordCost = 800e-6;
+/// Each window that a record updates has its own record in the changelog, which costs as much as one of the history.
+constexpr double kChangelogRecordBytes = 1500;
 /// From this weight on, a whole number as the weight of an unpadded row is accurate enough.
 constexpr uint64_t kUnpaddedWeight = 8;
 /// The most simulated records that fill a stream join.
@@ -145,7 +147,9 @@ pipeline::ScaleRules scale_rules_of(const pipeline::PipelineSystem& system, cons
       .largest_weight = static_cast<uint32_t>(std::clamp(static_cast<double>(kLongestRecord.ps) / dearest, 1.0, 1e9)),
       .weight_limit = "the CPU time per record",
       .history_record_cost = kHistoryRecordCost * parts,
-      .live_record_cost = (commit <= 1_s ? kCommittedRecordCost : kLiveRecordCost) * parts};
+      .live_record_cost = (commit <= 1_s ? kCommittedRecordCost : kLiveRecordCost) * parts,
+      .window_update_cost = kHistoryRecordCost,
+      .window_update_bytes = kChangelogRecordBytes};
 }
 
 /// The assignor deals tasks to instances, and then to their threads, in turn.

@@ -79,6 +79,7 @@ pipeline::ScaleRules scale_rules_of(const pipeline::PipelineSystem& system, cons
                              .idle_cost = stages.units * kCostOfTask / interval,
                              .load_cycle = batch_interval(config)};
   rules.history_record_cost += kCostOfFingerprints / interval;
+  rules.window_update_cost += kCostOfFingerprints / interval;
   const auto limit = [&](double weight, const char* key) {
     if (weight >= rules.largest_weight) return;
     rules.largest_weight = static_cast<uint32_t>(std::max(weight, 1.0));

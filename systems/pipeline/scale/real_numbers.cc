@@ -6,6 +6,7 @@
 #include "systems/pipeline/caveats.h"
 #include "systems/pipeline/scale/job_shape.h"
 #include "systems/pipeline/scale/scale.h"
+#include "systems/pipeline/scale/weight.h"
 
 namespace wavetank::pipeline {
 
@@ -54,7 +55,7 @@ void check_real_numbers(scenarios::Reading& reading) {
   if (const std::string reason = why_cold(scenario); pipeline.start == "warm" && !reason.empty())
     reading.report_at("start", fmt::format("a job with {} cannot start warm", reason), "set `start: auto`");
   if (pipeline.scale == "auto" && expects_results(scenario) &&
-      (starts_warm(scenario) || choose_weight(scenario).weight > 1))
+      (starts_warm(scenario) || weight_for_input(scenario).weight > 1))
     reading.report({{"expect.results", "a scaled run cannot count its results exactly",
                      "remove `results`, or set `scale: none`"}});
   for (const SourceShape& source : source_shapes(scenario))

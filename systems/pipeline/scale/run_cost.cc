@@ -6,6 +6,7 @@
 #include "engine/operators/keyed_types.h"
 #include "systems/pipeline/scale/job_shape.h"
 #include "systems/pipeline/scale/key_weights.h"
+#include "systems/pipeline/scale/operator_work.h"
 #include "systems/pipeline/scale/scale.h"
 #include "systems/pipeline/scale/scaled_input.h"
 #include "systems/pipeline/scale/shortages.h"
@@ -16,14 +17,15 @@ namespace wavetank::pipeline {
 
 namespace {
 
-/// Rough figures for a 2 GHz core. tests/bench/production.py prints the estimates beside measurements.
+/// Rough figures for a 2 GHz core. tests/bench/estimates.py prints the estimates beside measurements.
 constexpr double kBatchedRecordSeconds = 0.5e-6;
 constexpr double kKeyedStateSeconds = 3e-6;  ///< more, for each operator with general keyed state
 constexpr double kBytesPerRecord = 250;
 constexpr double kBytesPerSlicedRecord = 40;  ///< the barrier engine's checks read such a job's input in slices
 /// A scaled run has few records, each with its own messages, log entries and events. Their memory follows their CPU
-/// time.
-constexpr double kScaledBytesPerSecond = 35e6;
+/// time, of which less leaves a trace after time 0 than in the history.
+constexpr double kHistoryBytesPerSecond = 35e6;
+constexpr double kLiveBytesPerSecond = 15e6;
 constexpr double kBaseBytes = 50e6;
 /// State is held by the operators, by snapshots on their way and by the store.
 constexpr double kCopiesOfState = 4;
@@ -101,7 +103,8 @@ std::string cost_text(const scenarios::RunCost& cost) {
 scenarios::RunCost PipelineSystem::run_cost(const scenarios::Scenario& scenario) const {
   const ScaleRules rules = scale_rules();
   const bool scaled = pipeline.scale == "auto";
-  const WeightChoice choice = scaled ? choose_weight(scenario) : WeightChoice{engine.weight.record};
+  const OperatorProfile profile(scenario);
+  const WeightChoice choice = scaled ? choose_weight(scenario, profile) : WeightChoice{engine.weight.record};
   // The fault-free run shares the time before the first fault.
   const double runs = scenario.faults.faults.empty() ? 1 : 1.6;
   double batched = kBatchedRecordSeconds;
@@ -111,14 +114,20 @@ scenarios::RunCost PipelineSystem::run_cost(const scenarios::Scenario& scenario)
   scenarios::RunCost cost{.memory_bytes = kBaseBytes + padded_state_bytes(pipeline.job), .key = "workload.duration"};
   double longest = 0;
   for (const SourceWork& work : work_by_source(scenario, choice.weight)) {
-    const double seconds = runs * (work.batches * rules.live_record_cost + work.live * batched) +
-                           work.history * (scaled ? rules.history_record_cost : batched);
+    const double live = runs * (work.batches * rules.live_record_cost + work.live * batched);
+    const double history = work.history * (scaled ? rules.history_record_cost : batched);
     const double record_bytes = (work.live + 2 * work.history) * (sliced ? kBytesPerSlicedRecord : kBytesPerRecord);
-    cost.cpu_seconds += seconds;
-    cost.memory_bytes += std::max(record_bytes, scaled ? seconds * kScaledBytesPerSecond : 0);
+    cost.cpu_seconds += live + history;
+    cost.memory_bytes +=
+        std::max(record_bytes, scaled ? live * kLiveBytesPerSecond + history * kHistoryBytesPerSecond : 0);
     longest = std::max(longest, work.seconds);
   }
-  cost.cpu_seconds += runs * rules.idle_cost * (longest + 3 * seconds_in(rules.commit_interval));
+  const OperatorWork added = profile.work_at(choice.weight);
+  cost.cpu_seconds += runs * added.each_second.seconds(rules) * longest + added.history.seconds(rules);
+  cost.memory_bytes += added.each_second.memory_bytes(rules) * longest + added.history.memory_bytes(rules);
+  const double interval = seconds_in(std::max(rules.commit_interval, 1_ms));
+  const double periodic = rules.idle_cost + added.state_bytes * rules.snapshot_byte_cost / interval;
+  cost.cpu_seconds += runs * periodic * (longest + 3 * interval);
   if (!scaled && cost.cpu_seconds >= kNotableSeconds && pipeline.job.state.bytes == 0)
     cost.memory_bytes += unscaled_state_bytes(scenario, longest);
   if (scaled || cost.cpu_seconds >= kNotableSeconds) cost.remedy = cheaper_run(scenario, choice);

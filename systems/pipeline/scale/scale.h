@@ -16,9 +16,12 @@ struct ScaleRules {
   std::string weight_limit = {};  ///< the key behind `largest_weight`
   std::string cold_because = {};  ///< "pipeline copies"; "": it can start warm
   /// For the choice of the weight and the estimate: seconds of CPU that the simulation takes
-  double history_record_cost = 7e-6;  ///< for a record of the history,
-  double live_record_cost = 40e-6;    ///< for a later record that travels alone,
-  double idle_cost = 0;               ///< and for a simulated second of the engine's periodic work
+  double history_record_cost = 7e-6;   ///< for a record of the history,
+  double live_record_cost = 40e-6;     ///< for a later record that travels alone,
+  double idle_cost = 0;                ///< and for a simulated second of the engine's periodic work
+  double window_update_cost = 1.5e-6;  ///< Seconds for each further window that a record is in,
+  double window_update_bytes = 100;    ///< and the memory that it takes
+  double snapshot_byte_cost = 0;       ///< seconds for each simulated byte of state, at each commit
   bool checkpoints_to_store = false;
   /// Set if the watermark waits for the slowest partition: the delay that apply_scale() adds to it.
   std::optional<Duration> watermark_delay = {};

@@ -6,7 +6,7 @@
 #include "engine/external/lookup.h"
 #include "engine/operators/log_source.h"
 #include "systems/pipeline/scale/key_weights.h"
-#include "systems/pipeline/scale/scale.h"
+#include "systems/pipeline/scale/operator_work.h"
 
 namespace wavetank::pipeline {
 
@@ -14,6 +14,11 @@ namespace {
 
 /// The CPU time that the records of one run may cost.
 constexpr double kRecordBudgetSeconds = 4.5;
+/// The same for the work that its operators add.
+constexpr double kOperatorBudgetSeconds = 4.5;
+/// The next weight must leave at most this share of that work. It does not if a window's keys cannot be divided
+/// further.
+constexpr double kUsefulStep = 0.9;
 /// So few records are cheap without a weight.
 constexpr double kFewRecords = 500'000;
 /// Fewer keys would load the tasks too unevenly.
@@ -48,15 +53,6 @@ class WeightLimit {
   std::string reason_ = "the largest weight";
 };
 
-/// The length of input for which the weight is chosen. Another weight is another random run, so inputs of 5 to 20
-/// minutes share one, as do those of up to 80 minutes and so on. A run then costs between half and twice its budget.
-Duration budgeted_duration(Duration input) {
-  Duration middle = 10_min;
-  if (input < middle / 2) return input;
-  while (input / 2 > middle) middle = middle * 4;
-  return middle;
-}
-
 void limit_by_operators(const scenarios::Scenario& scenario, WeightLimit& limit) {
   const engine::JobSpec& job = job_of(scenario);
   const std::vector<uint32_t> tasks = tasks_by_vertex(job);
@@ -77,7 +73,36 @@ void limit_by_operators(const scenarios::Scenario& scenario, WeightLimit& limit)
   }
 }
 
+WeightLimit weight_limit_of(const scenarios::Scenario& scenario, const ScaleRules& rules) {
+  WeightLimit limit;
+  limit.at_most(rules.largest_weight, rules.weight_limit);
+  limit_by_operators(scenario, limit);
+  for (const SourceShape& source : source_shapes(scenario)) {
+    const std::string& name = source.vertex->name;
+    if (source.rate == 0) limit.at_most(1, fmt::format("the event file of '{}'", name));
+    limit.at_most(kLargestRecordBytes / source.record_bytes, "the record size");
+    if (const double least = least_simulated_rate(source); least > 0 && !source.is_table)
+      limit.at_most(source.rate / least,
+                    fmt::format("the low rate per partition of '{}', whose watermark must advance", name));
+  }
+  return limit;
+}
+
+Duration longest_input(const scenarios::Scenario& scenario) {
+  Duration longest;
+  for (const engine::VertexSpec& source : job_of(scenario).sources())
+    longest = std::max(longest, workload_of(scenario, source.name).duration);
+  return longest;
+}
+
 }  // namespace
+
+Duration budgeted_duration(Duration input) {
+  Duration middle = 10_min;
+  if (input < middle / 2) return input;
+  while (input / 2 > middle) middle = middle * 4;
+  return middle;
+}
 
 double least_simulated_rate(const SourceShape& source) {
   if (source.shortest_wait == 0_s) return 0;
@@ -89,23 +114,14 @@ double least_simulated_rate(const SourceShape& source) {
   return std::min(source.partitions / seconds_in(gap), source.rate);
 }
 
-WeightChoice choose_weight(const scenarios::Scenario& scenario) {
+WeightChoice weight_for_input(const scenarios::Scenario& scenario) {
   const ScaleRules rules = system_of(scenario).scale_rules();
-  WeightLimit limit;
-  limit.at_most(rules.largest_weight, rules.weight_limit);
-  limit_by_operators(scenario, limit);
   const bool warm = starts_warm(scenario);
   const std::vector<bool> foldable = foldable_keys(scenario);
   double cost = 0;
   double records = 0;
   for (const SourceShape& source : source_shapes(scenario)) {
-    const std::string& name = source.vertex->name;
-    if (source.rate == 0) limit.at_most(1, fmt::format("the event file of '{}'", name));
-    limit.at_most(kLargestRecordBytes / source.record_bytes, "the record size");
-    if (const double least = least_simulated_rate(source); least > 0 && !source.is_table)
-      limit.at_most(source.rate / least,
-                    fmt::format("the low rate per partition of '{}', whose watermark must advance", name));
-    const Duration input = workload_of(scenario, name).duration;
+    const Duration input = workload_of(scenario, source.vertex->name).duration;
     const double live = source.rate * seconds_in(input);
     const auto table_rows = static_cast<double>(engine::source_settings(*source.vertex).table_rows);
     const double history = warm ? weighted_history(source, foldable) : table_rows;
@@ -113,7 +129,32 @@ WeightChoice choose_weight(const scenarios::Scenario& scenario) {
     cost += source.rate * seconds_in(budgeted_duration(input)) * rules.live_record_cost +
             history * rules.history_record_cost;
   }
-  return limit.nearest(records <= kFewRecords ? 1 : cost / kRecordBudgetSeconds);
+  return weight_limit_of(scenario, rules).nearest(records <= kFewRecords ? 1 : cost / kRecordBudgetSeconds);
+}
+
+// The cost of snapshots is left out, so that runs with different checkpoint intervals keep the same input.
+WeightChoice choose_weight(const scenarios::Scenario& scenario, const OperatorProfile& profile) {
+  WeightChoice choice = weight_for_input(scenario);
+  // A cold run without a weight may count its results exactly.
+  if (choice.weight == 1 && !starts_warm(scenario)) return choice;
+  const ScaleRules rules = system_of(scenario).scale_rules();
+  const WeightLimit limit = weight_limit_of(scenario, rules);
+  const double input = seconds_in(budgeted_duration(longest_input(scenario)));
+  const auto added_seconds = [&](uint32_t weight) {
+    const OperatorWork work = profile.work_at(weight);
+    return work.each_second.seconds(rules) * input + work.history.seconds(rules);
+  };
+  while (added_seconds(choice.weight) > kOperatorBudgetSeconds) {
+    const WeightChoice next = limit.nearest(choice.weight + 1.0);
+    if (next.weight == choice.weight) return next;
+    if (added_seconds(next.weight) > kUsefulStep * added_seconds(choice.weight)) break;
+    choice = next;
+  }
+  return choice;
+}
+
+WeightChoice choose_weight(const scenarios::Scenario& scenario) {
+  return choose_weight(scenario, OperatorProfile(scenario));
 }
 
 }  // namespace wavetank::pipeline

@@ -11,6 +11,7 @@
 #include "faults/kafka_errors.h"
 #include "scenarios/text/fault_reader.h"
 #include "systems/pipeline/scale/scale.h"
+#include "systems/pipeline/scale/weight.h"
 #include "systems/pipeline/spec.h"
 #include "systems/pipeline/text/column_reader.h"
 #include "systems/pipeline/text/fields.h"
@@ -216,7 +217,7 @@ void PipelineReader::read_faults(faults::Roster roster) {
 void PipelineReader::check_size(uint64_t weight) {
   if (reader_.reported() == 0) check_real_numbers(reading_);
   const bool scaled = pipeline_.scale == "auto";
-  if (scaled) weight = reader_.reported() == 0 ? choose_weight(reading_.scenario()).weight : UINT32_MAX;
+  if (scaled) weight = reader_.reported() == 0 ? weight_for_input(reading_.scenario()).weight : UINT32_MAX;
   if (const std::string wrong = too_many_records(pipeline_.workload, weight, scaled); !wrong.empty())
     reading_.report_at(reading_.find("workload.duration") != nullptr ? "workload.duration" : "workload.rate", wrong);
   for (size_t i = 0; i < pipeline_.source_workloads.size(); ++i)
