@@ -52,7 +52,7 @@ def file_options(*command):
     options = re.findall(r"^ +(?:-\w, ?)? *(--[a-z-]+) FILE", text, re.M)
     found = {" ".join(command): options} if options else {}
     if re.search(r"Usage: .* COMMAND", text):
-        for inner in re.findall(r"^  ([a-z-]+) {2,}[A-Z]", text, re.M):
+        for inner in re.findall(r"^  ([a-z][a-z-]*) {2,}[A-Z]", text, re.M):
             found |= file_options(*command, inner)
     return found
 
