@@ -33,6 +33,7 @@ constexpr KeySynonyms kKeySynonyms[] = {
     {"workers", "nodes machines executors taskmanagers instances"},
     {"from", "input inputs source"},
     {"rate", "throughput"},
+    {"duration", "length"},
     {"at", "time when start"},
     {"for", "duration lasting"},
     {"kill", "crash fail restart terminate"},
@@ -45,9 +46,9 @@ constexpr KeySynonyms kKeySynonyms[] = {
     {"link", "target targets node nodes between"},
     {"share", "probability percent fraction rate"},
     {"add", "by delay latency"},
-    {"lost", "exactly_once at_least_once guarantee data_loss"},
+    {"lost", "exactly_once at_least_once guarantee data_loss no_data_loss"},
     {"started_twice", "exactly_once duplicates"},
-    {"guarantee", "at_least_once at_most_once delivery semantics"},
+    {"guarantee", "exactly-once at_least_once at_most_once delivery semantics"},
 };
 
 /// Whether `words`, which `separator` divides, include `part`, which may be several of them.
@@ -92,6 +93,8 @@ std::string where_keys_are_listed(std::string_view section, std::span<const std:
   if (section == "a scenario") return "`wavetank init` writes a scenario with the usual keys";
   std::string path(section);
   if (section.ends_with("fault")) path = "faults";
+  // "an output" of an application
+  if (section.starts_with("an ")) path = fmt::format("{}s", section.substr(section.find(' ') + 1));
   // "source 'orders'"
   if (const size_t name = section.find(" '"); name != std::string_view::npos)
     path = fmt::format("job.{}s", section.substr(0, name));

@@ -58,7 +58,8 @@ std::vector<std::string> keys_that_read(const OptionTable& table, std::string_vi
   for (const Option& option : table.options()) {
     const bool any_string =
         option.choices.empty() && (option.type == OptionType::kText || option.type == OptionType::kTextList);
-    if (!any_string && reads_as(option.type, option.choices, text)) keys.push_back(option.name);
+    if (any_string || option.type == OptionType::kBoolean) continue;
+    if (reads_as(option.type, option.choices, text)) keys.push_back(option.name);
   }
   return keys;
 }

@@ -16,7 +16,8 @@ bool reads_as(OptionType type, std::span<const std::string> choices, std::string
 /// Whether `text` is an integer without a unit.
 bool is_bare_integer(std::string_view text);
 
-/// The keys of `table` for which `text` is valid, without those that take any string.
+/// The keys of `table` for which `text` is valid, without those that take any string or a boolean, because such a
+/// value says nothing about its key.
 std::vector<std::string> keys_that_read(const OptionTable& table, std::string_view text);
 
 }  // namespace wavetank::scenarios

@@ -11,6 +11,7 @@
 #include "scenarios/adviser.h"
 #include "scenarios/text/catalogue.h"
 #include "scenarios/text/extends.h"
+#include "scenarios/text/name.h"
 #include "scenarios/text/override.h"
 #include "scenarios/text/reading.h"
 #include "scenarios/text/real_settings.h"
@@ -52,7 +53,7 @@ const SystemKind* choose_system(std::span<const SystemKind> systems, const Sourc
   if (!given || given->kind != Node::Kind::kScalar) return &default_system(systems);
   if (const SystemKind* const kind = find_system(systems, given->text)) return kind;
   const std::vector<std::string> names = system_names(systems);
-  std::string hint = did_you_mean(given->text, names);
+  std::string hint = did_you_mean(as_scenario_name(given->text), names);  // in lower case, like all systems
   for (const SystemKind& kind : systems)
     if (kind.adviser != nullptr)
       if (std::string own = kind.adviser->hint_for_name(kind, given->text); !own.empty()) hint = std::move(own);
