@@ -19,7 +19,8 @@ def commands(*outer):
     text = wavetank(*outer, "--help")
     if not re.search(r"Usage: .* COMMAND", text):
         return [outer]
-    return [command for name in re.findall(r"(?m)^  ([a-z][a-z-]*) {2,}[A-Z]", text) for command in commands(*outer, name)]
+    names = re.findall(r"(?m)^  ([a-z][a-z-]*) {2,}[A-Z]", text)
+    return [command for name in names for command in commands(*outer, name)]
 
 
 def listed(text):
