@@ -11,12 +11,14 @@
 #include "scenarios/adviser.h"
 #include "scenarios/text/catalogue.h"
 #include "scenarios/text/extends.h"
+#include "scenarios/text/name.h"
 #include "scenarios/text/override.h"
 #include "scenarios/text/reading.h"
 #include "scenarios/text/real_settings.h"
 #include "scenarios/text/retired_keys.h"
 #include "scenarios/text/scale_extension.h"
 #include "scenarios/text/secrets_from.h"
+#include "scenarios/text/short_forms.h"
 #include "scenarios/text/syntax_extension.h"
 #include "scenarios/text/system_alias.h"
 #include "scenarios/text/tree_writer.h"
@@ -51,7 +53,7 @@ const SystemKind* choose_system(std::span<const SystemKind> systems, const Sourc
   if (!given || given->kind != Node::Kind::kScalar) return &default_system(systems);
   if (const SystemKind* const kind = find_system(systems, given->text)) return kind;
   const std::vector<std::string> names = system_names(systems);
-  std::string hint = did_you_mean(given->text, names);
+  std::string hint = did_you_mean(as_scenario_name(given->text), names);  // in lower case, like all systems
   for (const SystemKind& kind : systems)
     if (kind.adviser != nullptr)
       if (std::string own = kind.adviser->hint_for_name(kind, given->text); !own.empty()) hint = std::move(own);
@@ -105,11 +107,12 @@ ReadResult read_scenario_text(std::span<const SystemKind> systems, const std::st
   if (kind == nullptr) return result;
   Scenario scenario(*kind);
   Node root = merged_tree(sources, scenario);
-  RealFileReport linked = merge_real_files(root, sources, kind->name, overrides);
+  const std::vector<std::string> long_overrides = short_forms_of(scenario).long_overrides(root, overrides);
+  RealFileReport linked = merge_real_files(root, sources, kind->name, long_overrides);
   if (!linked.problems.empty()) return {std::nullopt, std::move(linked.problems)};
   result.notes = std::move(linked.notes);
   std::ranges::move(restore_secrets(root, sources, scenario), std::back_inserter(result.notes));
-  const std::vector<std::string> settings = translate_overrides(root, kind->name, overrides, result.problems);
+  const std::vector<std::string> settings = translate_overrides(root, kind->name, long_overrides, result.problems);
   SectionReader reader(sources, settings);
   scenario.path = path;
   scenario.linked_settings = std::move(linked.settings);

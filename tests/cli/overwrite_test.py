@@ -48,11 +48,11 @@ COMMANDS = {
 
 def file_options(*command):
     """The options of the type FILE, by command, from the help."""
-    text = subprocess.run([BINARY, *command, "--help"], capture_output=True, text=True, check=True).stdout
+    text = subprocess.run([BINARY, *command, "--help-all"], capture_output=True, text=True, check=True).stdout
     options = re.findall(r"^ +(?:-\w, ?)? *(--[a-z-]+) FILE", text, re.M)
     found = {" ".join(command): options} if options else {}
     if re.search(r"Usage: .* COMMAND", text):
-        for inner in re.findall(r"^  ([a-z-]+) {2,}[A-Z]", text, re.M):
+        for inner in re.findall(r"^  ([a-z][a-z-]*) {2,}[A-Z]", text, re.M):
             found |= file_options(*command, inner)
     return found
 
