@@ -246,7 +246,7 @@ void JudgedCopies::read_back(const scenarios::Measurements& measured) {
     deployments_.push_back(&job(copy).deployment());
   }
   join_output_logs(deployments_, whole());
-  consumer_ = measure_whole_output(whole(), copies(), results_, measured.end);
+  consumer_ = measure_whole_output(whole(), copies(), results_, measured);
 }
 
 scenarios::CopyResult JudgedCopies::row_of(uint32_t copy, const scenarios::RunResult& own, Time end,

@@ -49,6 +49,16 @@ scenarios::OutputGap longest_copy_gap(std::span<const scenarios::RunResult> resu
   return longest;
 }
 
+void take_fault_gaps_of_copies(std::span<const scenarios::RunResult> results, std::vector<faults::FaultGap>& gaps) {
+  for (const scenarios::RunResult& result : results) {
+    if (!result.consumer) continue;
+    for (const faults::FaultGap& own : result.consumer->fault_gaps) {
+      const auto longest = std::ranges::find(gaps, own.fault, &faults::FaultGap::fault);
+      if (longest != gaps.end() && own.length > longest->length) *longest = own;
+    }
+  }
+}
+
 }  // namespace
 
 void join_output_logs(std::span<const pipeline::Deployment* const> copies, pipeline::Deployment& whole) {
@@ -68,9 +78,11 @@ void join_output_logs(std::span<const pipeline::Deployment* const> copies, pipel
 
 pipeline::ConsumerEvidence measure_whole_output(const pipeline::Deployment& whole,
                                                 const std::deque<PipelineCopy>& copies,
-                                                std::span<const scenarios::RunResult> results, Time until) {
+                                                std::span<const scenarios::RunResult> results,
+                                                const scenarios::Measurements& measured) {
   pipeline::JobCourse course{
       .running = Time{}, .finished = true, .commit_wait = normal_commit_wait(*whole.scenario), .cause = {}};
+  course.recoveries = measured.episodes;
   // While any copy commits on time, the trouble of another does not explain a gap.
   course.cause = [&](const pipeline::ResultWait& wait) {
     return wait.until - wait.from > course.commit_wait ? cause_of_wait(results, wait) : std::string();
@@ -81,7 +93,7 @@ pipeline::ConsumerEvidence measure_whole_output(const pipeline::Deployment& whol
     course.finished &= own.finished;
   }
   // The history is needed for its fault marks, which every copy has.
-  pipeline::ConsumerEvidence evidence = pipeline::measure_consumer(whole, copies.front().history, course, until);
+  pipeline::ConsumerEvidence evidence = pipeline::measure_consumer(whole, copies.front().history, course, measured.end);
   const auto latency_of = [](const scenarios::RunResult& result) {
     return result.consumer.value_or(scenarios::ConsumerView{}).latency;
   };
@@ -91,8 +103,10 @@ pipeline::ConsumerEvidence measure_whole_output(const pipeline::Deployment& whol
   });
   evidence.view.latency.cause =
       cause_in_copy(static_cast<size_t>(slowest - results.begin()), latency_of(*slowest).cause);
-  if (copies_of(*whole.scenario).method() == engine::barrier::balancer::Method::kByKey)
+  if (copies_of(*whole.scenario).method() == engine::barrier::balancer::Method::kByKey) {
     evidence.view.longest_gap = longest_copy_gap(results);
+    take_fault_gaps_of_copies(results, evidence.view.fault_gaps);
+  }
   return evidence;
 }
 

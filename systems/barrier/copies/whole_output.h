@@ -4,6 +4,7 @@
 #include <span>
 
 #include "scenarios/result.h"
+#include "scenarios/run/extended_instance.h"
 #include "systems/barrier/copies/instance.h"
 #include "systems/pipeline/checks/consumer_evidence.h"
 
@@ -16,6 +17,7 @@ void join_output_logs(std::span<const pipeline::Deployment* const> copies, pipel
 /// another, so the longest gap is that of any single copy. Causes are taken from `results`, those of the copies.
 pipeline::ConsumerEvidence measure_whole_output(const pipeline::Deployment& whole,
                                                 const std::deque<PipelineCopy>& copies,
-                                                std::span<const scenarios::RunResult> results, Time until);
+                                                std::span<const scenarios::RunResult> results,
+                                                const scenarios::Measurements& measured);
 
 }  // namespace wavetank::barrier

@@ -10,6 +10,7 @@
 #include "engine/events/events.h"
 #include "engine/kafka/config.h"
 #include "env/nearest_rank.h"
+#include "faults/fault_gaps.h"
 #include "faults/latency_histogram.h"
 #include "faults/output_series.h"
 #include "oracle/reference/reference.h"
@@ -135,6 +136,7 @@ class ConsumerMeter {
   ConsumerEvidence measure() {
     for (const engine::TopicPlan& topic : deployment_.plan.topics)
       if (!topic.input) add_sink(topic);
+    evidence_.view.fault_gaps = fault_gaps_.gaps();
     faults::OutputLatency& latency = evidence_.view.latency;
     if (latency.results == 0) return evidence_;
     evidence_.lag = lag_.points();
@@ -292,9 +294,11 @@ class ConsumerMeter {
       if (!batch.censored) {
         if (waits_for_last_commit(clock.input_end(), batches.front().readable, {all.since(), batch.readable}))
           all.begin_at(batch.readable);
+        fault_gaps_.add({all.since(), batch.readable}, false);
         if (all.add(batch.readable)) oldest = waiting[i];
         continue;
       }
+      fault_gaps_.add({all.since(), batch.readable}, true);
       open.begin_at(all.since());
       if (all.add_missing(batch.readable)) oldest = &batch;
       if (open.add_missing(batch.readable)) oldest_missing = &batch;
@@ -353,6 +357,7 @@ class ConsumerMeter {
   JobCourse job_;
   Time until_;
   OutputLag lag_{until_};
+  faults::FaultGapMeter fault_gaps_{history_.marks(), job_.recoveries};
   Time started_;                                     // when the job first ran, unless a fault came before that
   std::optional<oracle::ReferenceOutput> expected_;  // only if results may be missing
   faults::LatencyHistogram latencies_;               // of every `stride_`th result

@@ -129,7 +129,9 @@ void PipelineRun::read_back(const scenarios::Measurements& measured) {
   run.waivers = model_         ? model_->waivers()
                 : run.log_read ? WaiverReasons{WaiverReason::kUnfinished}
                                : WaiverReasons{WaiverReason::kLogUnreadable};
-  consumer_ = measure_consumer(deployment(), history(), engine_->course(run), measured.end);
+  JobCourse course = engine_->course(run);
+  course.recoveries = measured.episodes;
+  consumer_ = measure_consumer(deployment(), history(), course, measured.end);
 }
 
 Finding PipelineRun::judge_guarantee() const {
