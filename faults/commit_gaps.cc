@@ -5,6 +5,7 @@
 #include <span>
 #include <string>
 
+#include "faults/shutdown_signals.h"
 #include "faults/timeline.h"
 
 namespace wavetank::faults {
@@ -14,16 +15,16 @@ constexpr Duration kLeastExcess = 50_ms;
 
 struct ActiveFault {
   std::string id;
-  Interval span;  ///< from its first effect
+  Interval span;  ///< from its first effect; a shutdown may have a second entry, from its signal
 };
 
-std::vector<ActiveFault> active_faults(const History& history) {
+std::vector<ActiveFault> active_faults(const History& history, const RecoveryOptions& options) {
   std::vector<ActiveFault> faults;
   for (const FaultMark& mark : history.marks()) {
-    if (mark.kind == FaultMark::Kind::kFirstEffect) faults.push_back({mark.fault, {mark.at}});
+    if (is_effect(mark, options)) faults.push_back({mark.fault, {mark.at}});
     if (mark.kind != FaultMark::Kind::kEnded) continue;
-    if (const auto fault = std::ranges::find(faults, mark.fault, &ActiveFault::id); fault != faults.end())
-      fault->span.ended = mark.at;
+    for (ActiveFault& fault : faults)
+      if (fault.id == mark.fault) fault.span.ended = mark.at;
   }
   return faults;
 }
@@ -51,7 +52,8 @@ Duration RecoveryPhases::*phase_after(Milestone::Kind kind) {
 
 class GapFinder {
  public:
-  GapFinder(const History& history, const ProgressCurve& baseline) : faults_(active_faults(history)) {
+  GapFinder(const History& history, const ProgressCurve& baseline, const RecoveryOptions& options)
+      : faults_(active_faults(history, options)) {
     const auto& points = baseline.points();
     for (size_t i = 1; i < points.size(); ++i) usual_ = std::max(usual_, points[i].at - points[i - 1].at);
     if (!points.empty()) first_commit_ = points.front().at;
@@ -82,7 +84,7 @@ class GapFinder {
     Time first_new = Time::never();  // the first effect of a fault that was not active before
     for (const ActiveFault& fault : faults_) {
       if (fault.span.began >= gap.ended || fault.span.ended < lead_in) continue;
-      episode.faults.push_back(fault.id);
+      if (std::ranges::count(episode.faults, fault.id) == 0) episode.faults.push_back(fault.id);
       episode.began = std::min(episode.began, std::max(fault.span.began, gap.began));
       if (fault.span.began >= lead_in) first_new = std::min(first_new, fault.span.began);
     }
@@ -131,9 +133,10 @@ class GapFinder {
 
 }  // namespace
 
-std::vector<Episode> find_commit_gaps(const History& faulty, const ProgressCurve& baseline, Time observed_until) {
+std::vector<Episode> find_commit_gaps(const History& faulty, const ProgressCurve& baseline,
+                                      const RecoveryOptions& options) {
   if (baseline.points().empty()) return {};
-  GapFinder finder(faulty, baseline);
+  GapFinder finder(faulty, baseline, options);
   const ProgressCurve commits = progress_of(faulty);
   Time last;
   for (const ProgressCurve::Point& commit : commits.points()) {
@@ -142,8 +145,8 @@ std::vector<Episode> find_commit_gaps(const History& faulty, const ProgressCurve
   }
   const bool stopped_early =
       commits.total() < baseline.total() && baseline.points().back().at - last > finder.allowed_after(last);
-  if ((stopped_early || last == Time{}) && !finder.finished() && observed_until > last)
-    finder.examine({last, observed_until}, true);
+  if ((stopped_early || last == Time{}) && !finder.finished() && options.observed_until > last)
+    finder.examine({last, options.observed_until}, true);
   return finder.take();
 }
 

@@ -5,6 +5,8 @@
 #include <iterator>
 #include <utility>
 
+#include "faults/shutdown_signals.h"
+
 namespace wavetank::faults {
 namespace {
 
@@ -30,10 +32,12 @@ void begin_at_rollback(Duration uncommitted_for, std::span<const LedgerEntry> fa
   if (outage != outages.end() && outage->began < late.ended) {
     late.began = std::max(late.began, outage->began);
     late.since = std::max(late.since, outage->began);
-  } else if (const Time fault = first_effect_from(faults, late.began);
-             fault < std::min(late.ended, late.began + uncommitted_for)) {
-    late.began = fault;
+    return;
   }
+  const auto next = std::ranges::lower_bound(faults, late.began, {}, &LedgerEntry::first_effect);
+  // What is late between a shutdown signal and the exit was held up by the signal.
+  if (next == faults.end() || (follows_signal(*next) && next->start <= late.began)) return;
+  if (next->first_effect < std::min(late.ended, late.began + uncommitted_for)) late.began = next->first_effect;
 }
 
 /// A commit that was still within its further cycle when the job failed is late because of that failure, and not

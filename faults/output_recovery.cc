@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "env/check.h"
+#include "faults/shutdown_signals.h"
 
 namespace wavetank::faults {
 namespace {
@@ -20,7 +21,10 @@ class RecoveryBuilder {
   explicit RecoveryBuilder(std::span<const LedgerEntry> faults) : faults_(faults) {}
 
   void add(const LateStretch& stretch) {
-    if (!continues(stretch) && !begin(stretch)) return;
+    if (continues(stretch))
+      reach_back(stretch.ended);
+    else if (!begin(stretch))
+      return;
     Episode& episode = episodes_.back();
     episode.ended = stretch.ended;
     for (const Episode* outage : stretch.outages) {
@@ -58,6 +62,26 @@ class RecoveryBuilder {
     return stretch.since <= episodes_.back().ended + kRecoveryHold || follows_directly(stretch, earlier.back());
   }
 
+  /// A short stall long after a fault has become a recovery of its own. If it grows longer than the time in which the
+  /// output was on time before it, it began with that fault after all.
+  void reach_back(Time until) {
+    const LedgerEntry& fault = faults_until(until).back();
+    if (fault.first_effect >= episodes_.back().began) return;
+    if (!follows_directly({since_, episodes_.back().began, until}, fault)) return;
+    Episode whole = std::move(episodes_.back());
+    episodes_.pop_back();
+    whole.began = fault.first_effect;
+    for (; !episodes_.empty() && episodes_.back().ended >= fault.first_effect; episodes_.pop_back()) {
+      const Episode& earlier = episodes_.back();
+      whole.began = std::min(whole.began, earlier.began);
+      whole.censored |= earlier.censored;
+      whole.outlasted_input |= earlier.outlasted_input;
+      const std::vector<std::string> later = std::exchange(whole.faults, earlier.faults);
+      for (const std::string& id : later) blame(whole, id);
+    }
+    episodes_.push_back(std::move(whole));
+  }
+
   /// False if no fault explains the stretch.
   bool begin(const LateStretch& stretch) {
     Episode episode{.began = stretch.began, .ended = stretch.began, .disturbance = true};
@@ -72,6 +96,7 @@ class RecoveryBuilder {
       if (episode.faults.empty()) episode.began = faults_[earlier.size()].first_effect;
     }
     episodes_.push_back(std::move(episode));
+    since_ = stretch.since;
     return true;
   }
 
@@ -87,6 +112,7 @@ class RecoveryBuilder {
 
   std::span<const LedgerEntry> faults_;
   std::vector<Episode> episodes_;
+  Time since_;  // as LateStretch::since, of the first stretch of the last episode
 };
 
 Time noise_sample_from(const UsualPeak& usual) { return usual.before_fault ? usual.sample_from : Time::never(); }
@@ -135,12 +161,13 @@ Episode unfinished_recovery(std::span<const LedgerEntry> faults, Time observed_u
 std::vector<Episode> output_recoveries(std::span<const TimedStep> steps, std::span<const LedgerEntry> faults,
                                        std::span<const Episode> outages) {
   CHECK(!faults.empty(), "a recovery needs a fault");
+  const std::vector<LedgerEntry> effects = with_signals(faults);
   std::vector<LateStretch> late;
   for (const Episode& outage : outages)
     late.push_back({.since = outage.began, .began = outage.began, .ended = outage.ended, .outages = {&outage}});
   for (const TimedStep& step : steps)
-    std::ranges::move(late_stretches(step, faults, outages), std::back_inserter(late));
-  RecoveryBuilder builder(faults);
+    std::ranges::move(late_stretches(step, effects, outages), std::back_inserter(late));
+  RecoveryBuilder builder(effects);
   for (const LateStretch& stretch : joined_stretches(std::move(late))) builder.add(stretch);
   return builder.take();
 }

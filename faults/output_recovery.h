@@ -35,7 +35,8 @@ Episode unfinished_recovery(std::span<const LedgerEntry> faults, Time observed_u
 /// The job is *behind* while a record is overdue in one of `steps`, and during `outages`, which are ascending. A
 /// recovery lasts from a fault's first effect until the job is no longer behind, and the results that are due in the
 /// next kRecoveryHold are on time. A stall that comes more than 10 s after the first effect, and later than its own
-/// length, is a recovery of its own. tests/faults/recovery_laws.cc has the laws that this rule keeps.
+/// length, is a recovery of its own. The signal of a shutdown and the exit of its process both count as a first
+/// effect. tests/faults/recovery_laws.cc has the laws that this rule keeps.
 std::vector<Episode> output_recoveries(std::span<const TimedStep> steps, std::span<const LedgerEntry> faults,
                                        std::span<const Episode> outages = {});
 /// The same with estimated allowances.

@@ -122,15 +122,6 @@ Duration time_to_read(const ProgressCurve& progress, Time from, Time until, int6
   return Duration{static_cast<int64_t>(std::min<__int128>(ns, INT64_MAX))};
 }
 
-/// Whether the progress before `until` rose at most once a second, as with micro-batches.
-bool read_in_batches(const ProgressCurve& progress, Time until) {
-  const auto after = [&](Time at) {
-    return std::ranges::upper_bound(progress.points(), at, {}, &ProgressCurve::Point::at);
-  };
-  const int64_t steps = after(until) - after(Time{});
-  return steps > 0 && 1_s * steps <= until - Time{};
-}
-
 /// An episode in which the input ended, and what continuing input would have added to it.
 struct ShortenedEpisode : MissingInput {
   Episode& episode;
@@ -153,6 +144,14 @@ std::optional<ShortenedEpisode> shortened_episode(const ProgressCurve& progress,
 }
 
 }  // namespace
+
+bool read_in_batches(const ProgressCurve& progress, Time until) {
+  const auto after = [&](Time at) {
+    return std::ranges::upper_bound(progress.points(), at, {}, &ProgressCurve::Point::at);
+  };
+  const int64_t steps = after(until) - after(Time{});
+  return steps > 0 && 1_s * steps <= until - Time{};
+}
 
 bool MissingInput::adds_more_than(Duration time) const {
   return __int128{missing.ns} * work.ns > __int128{time.ns} * (input - work).ns;
@@ -185,7 +184,9 @@ void censor_if_shortened(const ProgressCurve& progress, const RecoveryOptions& o
   std::optional<ShortenedEpisode> cut = shortened_episode(progress, options, episodes);
   if (!cut) return;
   Episode& episode = cut->episode;
-  const Time sample_end = progress.at(episode.began) > progress.at(Time{}) ? episode.began : options.input_ended;
+  Time sample_end = episode.ended;
+  for (const Time earlier : {options.input_ended, episode.began})
+    if (progress.at(earlier) > progress.at(Time{})) sample_end = earlier;
   if (cut->work == 0_s && !episode.disturbance && read_in_batches(progress, sample_end)) {
     // A few large batches show no pace, but their total time does.
     const Time read = options.input_ended + cut->missing;

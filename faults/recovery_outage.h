@@ -19,6 +19,9 @@ struct MissingInput {
   bool adds_more_than(Duration time) const;
 };
 
+/// Whether the progress before `until` rose at most once a second, as with micro-batches.
+bool read_in_batches(const ProgressCurve& progress, Time until);
+
 /// Censors `episode` if continuing input would have added more than a tenth and a second. If it would stay within
 /// `limit`, it ends at the projected time instead, because such a job must not fail for lack of input.
 void project_recovery(const MissingInput& rest, std::optional<Duration> limit, Episode& episode);

@@ -6,6 +6,7 @@
 #include <optional>
 #include <set>
 
+#include "faults/shutdown_signals.h"
 #include "faults/timeline.h"
 
 namespace wavetank::faults {
@@ -55,7 +56,7 @@ class SpanWalk {
   }
 
   void apply(const FaultMark& mark, const Timeline::Item& item) {
-    if (mark.kind == FaultMark::Kind::kFirstEffect) {
+    if (is_effect(mark, options_)) {
       active_.insert(mark.fault);
       last_mark_ = item.at;
       if (open_)
@@ -154,7 +155,9 @@ class SpanWalk {
     spans_.pop_back();
   }
 
-  void join(Effect& effect) { open_->faults.push_back(std::move(effect.fault)); }
+  void join(Effect& effect) {
+    if (std::ranges::count(open_->faults, effect.fault) == 0) open_->faults.push_back(std::move(effect.fault));
+  }
 
   /// Judges the present, once everything of this time is applied.
   void settle() {

@@ -37,6 +37,22 @@ std::vector<Episode> simulated_recoveries(std::span<const TimedStep> steps, std:
   return episodes;
 }
 
+void censor_if_fault_went_on(std::span<const LedgerEntry> ledger, std::span<const Harm> harms, EndedInput input,
+                             Episode& recovery) {
+  if (recovery.censored || recovery.outlasted_input) return;
+  if (recovery.began >= input.at || recovery.ended < input.at - kRecoveryHold) return;
+  const Time after_input = input.at + kRecoveryHold;
+  for (size_t i = 0; i < ledger.size(); ++i) {
+    const Time until = std::min(ledger[i].end, harms[i].over);
+    if (until == Time::never() || until <= after_input) continue;
+    if (std::ranges::count(recovery.faults, ledger[i].id) == 0) continue;
+    const bool still_degraded = harms[i].standstill == Standstill::kWhileItLasts && recovery.ended < until;
+    const bool large_batch = input.in_batches && recovery.ended > until + kRecoveryHold;
+    if (ledger[i].start > after_input || (recovery.disturbance && (still_degraded || large_batch)))
+      recovery.censored = recovery.outlasted_input = true;
+  }
+}
+
 std::optional<Duration> lasting_slowdown(std::span<const WrittenResults> buckets,
                                          std::span<const WrittenResults> fault_free,
                                          std::span<const LedgerEntry> faults, std::span<const Episode> recoveries) {

@@ -5,6 +5,7 @@
 #include <span>
 #include <vector>
 
+#include "faults/ledger.h"
 #include "faults/output_recovery.h"
 
 namespace wavetank::faults {
@@ -21,6 +22,18 @@ struct KnownOutages {
 /// As output_recoveries(), with phases.
 std::vector<Episode> simulated_recoveries(std::span<const TimedStep> steps, std::span<const LedgerEntry> faults,
                                           KnownOutages known);
+
+struct EndedInput {
+  Time at;
+  bool in_batches = false;  ///< as read_in_batches()
+};
+
+/// Censors `recovery` if one of its faults went on after the input had ended, and more input would have made it longer
+/// by an unknown time. That is so if the fault only began then. Without a restart, it is also so if the recovery ended
+/// while the fault still degraded the job, or with a large batch, which shows no pace to project from. `harms` has one
+/// entry for each of `ledger`.
+void censor_if_fault_went_on(std::span<const LedgerEntry> ledger, std::span<const Harm> harms, EndedInput input,
+                             Episode& recovery);
 
 /// By how much the median delay exceeds that of the fault-free run, in the later half of the time after the last of
 /// `faults` and `recoveries`. Nothing if that is less than 5 % or 200 ms, or if too few results follow.

@@ -8,8 +8,10 @@
 
 #include "env/check.h"
 #include "faults/commit_gaps.h"
+#include "faults/cross_check.h"
 #include "faults/judge.h"
 #include "faults/recovery_outage.h"
+#include "faults/shutdown_signals.h"
 #include "faults/simulated_recovery.h"
 #include "scenarios/run/accounting_check.h"
 #include "scenarios/run/caveats.h"
@@ -77,7 +79,7 @@ faults::RecoveryOptions recovery_options(Simulation& simulation) {
 }
 
 struct MeasuredRecoveries {
-  std::vector<faults::Episode> by_progress;
+  std::vector<faults::Episode> legacy;  ///< by progress alone, and without the signals of shutdowns
   TimedRecoveries reported;
 };
 
@@ -86,17 +88,21 @@ std::vector<faults::Episode> episodes_by_progress(Simulation& simulation, const 
   const faults::History& history = simulation.history();
   if (ExtendedInstance* const extension = extension_of(simulation))
     return extension->episodes(history, fault_free.progress, options);
-  return catches_up(simulation, fault_free)
-             ? faults::find_episodes(history, fault_free.progress, options)
-             : faults::find_commit_gaps(history, fault_free.progress, options.observed_until);
+  return catches_up(simulation, fault_free) ? faults::find_episodes(history, fault_free.progress, options)
+                                            : faults::find_commit_gaps(history, fault_free.progress, options);
 }
 
 MeasuredRecoveries episodes_of(Simulation& simulation, const FaultFreeRun& fault_free,
-                               const faults::RecoveryOptions& options) {
-  const std::vector<faults::Episode> by_progress = episodes_by_progress(simulation, fault_free, options);
+                               faults::RecoveryOptions options) {
+  const std::vector<faults::Episode> legacy = episodes_by_progress(simulation, fault_free, options);
+  const faults::ProgressCurve& progress = simulation.progress();
+  options.signals = faults::noticed_signals(simulation.injector()->ledger(), progress, fault_free.progress);
+  const std::vector<faults::Episode> by_progress =
+      options.signals.empty() ? legacy : episodes_by_progress(simulation, fault_free, options);
   auto* const timed = dynamic_cast<TimedOutput*>(&simulation.instance());
-  if (timed == nullptr) return {by_progress, {by_progress}};
-  return {by_progress, timed->recoveries({by_progress, fault_free.progress, fault_free.output, options})};
+  if (timed == nullptr)
+    return {legacy, {.episodes = by_progress, .held = faults::held_progress(progress, fault_free.progress)}};
+  return {legacy, timed->recoveries({by_progress, fault_free.progress, fault_free.output, options})};
 }
 
 /// The most input that had arrived and was not read; nothing for a system that does not count both.
@@ -206,10 +212,18 @@ class Assessment {
     const std::optional<Duration> limit = scenario_.expect.recovery_time.max;
     MeasuredRecoveries measured = episodes_of(simulation_, fault_free_, options);
     if (catches_up(simulation_, fault_free_)) {
-      faults::censor_after_input(progress_, options, limit, measured.by_progress);
+      faults::censor_after_input(progress_, options, limit, measured.legacy);
       faults::censor_if_shortened(progress_, options, limit, measured.reported.episodes);
     }
-    result_.legacy_episodes = std::move(measured.by_progress);
+    if (!fault_free_.output.empty()) {
+      const faults::EndedInput input{
+          options.input_ended,
+          fault_free_.reads_input && faults::read_in_batches(fault_free_.progress, options.input_ended)};
+      for (faults::Episode& episode : measured.reported.episodes)
+        faults::censor_if_fault_went_on(result_.ledger, simulation_.injector()->harms(), input, episode);
+    }
+    faults::cross_check_recoveries(measured.reported.held, result_.ledger, measured.reported.episodes);
+    result_.legacy_episodes = std::move(measured.legacy);
     result_.episodes = std::move(measured.reported.episodes);
     result_.stays_slower_by = measured.reported.stays_slower_by;
     if (std::ranges::any_of(result_.episodes, &faults::Episode::outlasted_input))
@@ -321,6 +335,7 @@ AssessedRun assess(Simulation& simulation, const FaultFreeRun& fault_free, const
   assessment.judge();
   result.phase = measure_phase(simulation, result);
   advise(scenario, options.all_remedies, result);
+  faults::date_effects_from_signals(result.episodes, result.ledger);
   if (early) result.details.measures.push_back({"load ended early at", simulation.duration()});
   assessment.describe(options, run);
   if (extension == nullptr && !options.rows_file.empty())
@@ -338,7 +353,7 @@ Time fault_free_needed_until(Simulation& simulation, const FaultFreeRun& so_far)
   for (const faults::FaultMark& mark : simulation.history().marks()) last = std::max(last, mark.at);
   const MeasuredRecoveries measured = episodes_of(simulation, so_far, options);
   if (simulation.load_ended_early()) return options.input_ended + measured.reported.look_ahead;
-  for (const std::vector<faults::Episode>* episodes : {&measured.by_progress, &measured.reported.episodes})
+  for (const std::vector<faults::Episode>* episodes : {&measured.legacy, &measured.reported.episodes})
     for (const faults::Episode& episode : *episodes) {
       if (episode.censored) return Time::never();
       last = std::max(last, episode.ended);

@@ -52,6 +52,7 @@ std::string episode_text(const faults::Episode& episode) {
       parts += fmt::format("{}{} {}", parts.empty() ? "" : ", ", phase.name, for_people(phase.length));
   const std::string causes = episode.faults.empty() ? "failure" : fmt::to_string(fmt::join(episode.faults, " and "));
   const char* const result = episode.outlasted_input ? "caught up only because the input ended, after"
+                             : episode.understated   ? "results were held back for at least"
                              : episode.censored      ? "not recovered after"
                                                      : "recovered after";
   return fmt::format("{} at {}: {} {}{}", causes, to_string(episode.began), result, for_people(episode.total()),
@@ -78,6 +79,17 @@ void check_calm(const CalmScope& scope, Duration limit, Checker& checker) {
       checker.fail(
           fmt::format("{}; no fault was active for {} of that time", episode_text(episode), for_people(stretch)));
   }
+}
+
+/// A lower bound can break a limit, but meets none.
+void waive_if_understated(std::span<const faults::Episode> episodes, Finding& finding) {
+  const auto understated = std::ranges::find_if(episodes, &faults::Episode::understated);
+  if (understated == episodes.end() || finding.verdict == Verdict::kViolated) return;
+  finding.verdict = Verdict::kWaived;
+  finding.waivers = {
+      fmt::format("fault {} held results back for at least {}, which the measured recovery does not explain; limit "
+                  "`expect.latency` or `expect.output_gap` instead",
+                  fmt::join(understated->faults, " and "), for_people(understated->total()))};
 }
 
 }  // namespace
@@ -107,7 +119,8 @@ InvariantDescription recovery_time_description() {
           "without those until the next commit. Restarts without a commit between them count as one recovery. A job "
           "that catches up only because its input ended meets no limit. One run is checked against the limits `max` "
           "and `calm`; quantiles need a suite. Only `calm` is counted in healthy time. A fault that hit a working job "
-          "or a spare node and made nothing late meets every limit.",
+          "or a spare node and made nothing late meets every limit. If the output shows that a fault held results back "
+          "for longer than the recovery explains, no limit is met.",
       .witness = "Names the faults, the start and length of the recovery, and the length of each phase.",
       .causes =
           "A long heartbeat timeout, a restart delay that has grown, too few slots while a machine is down, large "
@@ -153,7 +166,7 @@ Finding check_recovery_time(const RecoveryFacts& facts) {
   if (max || facts.limits.calm) checker.pass();
 
   const auto exceeds_max = [&](const faults::Episode& episode) {
-    return max && (episode.censored || episode.total() > *max);
+    return max && ((episode.censored && !episode.understated) || episode.total() > *max);
   };
   for (const faults::Episode& episode : facts.episodes)
     if (exceeds_max(episode)) checker.fail(episode_text(episode));
@@ -167,6 +180,7 @@ Finding check_recovery_time(const RecoveryFacts& facts) {
   Finding result = finding(fmt::format("{} {}, longest {}", facts.episodes.size(),
                                        facts.episodes.size() == 1 ? "recovery" : "recoveries", longest));
   if (exceeds_max(worst)) result.advice = recovery_advice(worst, facts.remedies);
+  if (facts.limits != faults::RecoveryLimits{}) waive_if_understated(facts.episodes, result);
   return result;
 }
 

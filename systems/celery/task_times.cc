@@ -2,10 +2,13 @@
 #include "systems/celery/task_times.h"
 
 #include <algorithm>
+#include <array>
+#include <iterator>
 #include <optional>
 #include <utility>
 
 #include "engine/celery/events.h"
+#include "faults/cross_check.h"
 #include "faults/recovery_outage.h"
 #include "faults/simulated_recovery.h"
 #include "scenarios/run/simulation.h"
@@ -29,54 +32,107 @@ Duration mean_of_times(const Distribution& times) {
   return sum / static_cast<int64_t>(kSamples);
 }
 
-/// Only the wait of the last task shows a queue. An earlier task that waits for its redelivery holds up no other.
-std::optional<faults::MissingInput> missing_tasks(const Config& config, const faults::TimedStep& finishing) {
+/// Only the waits of the last tasks show a queue. An earlier task that waits for its redelivery holds up no other. With
+/// unequal tasks, the very last one may have found a free child by chance.
+std::optional<faults::MissingInput> missing_tasks(const Config& config, const faults::TimedStep& starting) {
   const auto arrivals = static_cast<int64_t>(config.workload.tasks() - config.workload.backlog);
-  if (finishing.buckets.empty() || arrivals == 0) return std::nullopt;
-  const faults::WrittenResults last = std::ranges::max(finishing.buckets, {}, &faults::WrittenResults::newest_due);
-  const Duration wait = last.least_delay - finishing.allowance.for_results(last).peak;
-  if (wait <= finishing.slack) return std::nullopt;
+  if (starting.buckets.empty() || arrivals == 0) return std::nullopt;
+  const Time last_due = std::ranges::max(starting.buckets, {}, &faults::WrittenResults::newest_due).newest_due();
+  Duration wait;
+  for (const faults::WrittenResults& tasks : starting.buckets)
+    if (last_due - tasks.newest_due() <= starting.slack - faults::kWriteSlack)
+      wait = std::max(wait, tasks.least_delay - starting.allowance.for_results(tasks).peak);
+  if (wait <= starting.slack) return std::nullopt;
   const Duration task = mean_of_times(config.celery.task.duration) + mean_of_times(config.celery.service.latency);
   const int64_t children = int64_t{config.cluster.workers.count} * config.cluster.workers.concurrency;
   return faults::MissingInput{wait, config.workload.duration, task / children * arrivals};
 }
 
+faults::WrittenResults task_step(Time due, Time done) {
+  return faults::WrittenResults::one(std::min(due, done), done, done);
+}
+
 }  // namespace
 
 TaskTimes::TaskTimes(const Config& config, Run& run)
-    : config_(config), run_(run), timed_(config.workload.tasks() + 1) {}
+    : config_(config), run_(run), durations_(run.random().child("durations")), tasks_(config.workload.tasks() + 1) {}
 
 void TaskTimes::observe(const Event& event) {
   // Random errors hit other tasks than in the fault-free run, so the wait for a retry is then no effect of a fault.
   const bool random_retry = event.kind == kTaskRetried && config_.celery.service.errors.ppb != 0;
-  if (event.kind != kTaskFinished && !random_retry) return;
+  if (event.kind != kTaskStarted && event.kind != kTaskFinished && !random_retry) return;
   const auto task = static_cast<uint32_t>(event.values[0]);
-  if (timed_.at(task)) return;
-  timed_[task] = true;
-  const Time due = std::min(config_.workload.arrival(task) + config_.workload.countdown, event.at);
-  series_.add(faults::WrittenResults::one(due, event.at, event.at));
+  if (tasks_.at(task).timed) return;
+  if (event.kind == kTaskStarted)
+    started(task, event.at);
+  else
+    finished(task, event.at);
 }
 
-Bytes TaskTimes::output_times() { return encode(series_.buckets()); }
+void TaskTimes::started(uint32_t task, Time at) {
+  TaskCourse& course = tasks_[task];
+  if (course.expected_end < at) overruns_.add(task_step(course.expected_end, at));
+  const Distribution& durations = config_.celery.task.duration;
+  course.first_start = std::min(course.first_start, at);
+  course.expected_end =
+      at + (durations.is_constant() ? durations.smallest() : durations.quantile(durations_.draw(task)));
+}
+
+void TaskTimes::finished(uint32_t task, Time at) {
+  tasks_[task].timed = true;
+  finished_.add(task_step(due_time(task), at));
+  overruns_.add(task_step(tasks_[task].expected_end, at));
+}
+
+Time TaskTimes::due_time(uint32_t task) const { return config_.workload.arrival(task) + config_.workload.countdown; }
+
+/// Tasks that were refused or lost before their start show an outage too. A row of them counts as starting together,
+/// as long after the last one was due as the next task waited, or else when the faults ended.
+TaskSeries TaskTimes::series() const {
+  faults::OutputSeries starts;
+  Time resumed = dynamic_cast<scenarios::Simulation&>(run_).driver().convergence().healed;
+  for (auto task = static_cast<uint32_t>(tasks_.size()); --task > 0;) {
+    const Time own = tasks_[task].first_start;
+    if (const Time start = own == Time::never() ? resumed : own; start != Time::never())
+      starts.add(task_step(due_time(task), start));
+    if (own != Time::never() && task > 1) resumed = own - (due_time(task) - due_time(task - 1));
+  }
+  return {finished_.buckets(), starts.buckets(), overruns_.buckets()};
+}
+
+Bytes TaskTimes::output_times() { return encode(series()); }
 
 scenarios::TimedRecoveries TaskTimes::recoveries(const scenarios::RecoveryEvidence& evidence) {
   auto& simulation = dynamic_cast<scenarios::Simulation&>(run_);
-  const std::vector<faults::LedgerEntry> faults = faults::disrupting_faults(simulation.injector()->ledger());
-  const auto fault_free = decode<std::vector<faults::WrittenResults>>(evidence.fault_free_output);
-  if (faults.empty() || !fault_free || fault_free->empty()) return {evidence.by_progress};
-  // After a fault, a task waits behind other tasks than in the fault-free run, which may be longer ones.
+  const auto usual = decode<TaskSeries>(evidence.fault_free_output);
+  if (!usual || usual->finished.empty()) return {evidence.by_progress};
+  const TaskSeries own = series();
+  // After a fault, a task waits behind other tasks than in the fault-free run, which may be longer ones. It waits for
+  // the first of a worker's children to become free, which takes the less time the more children there are.
   const Distribution& duration = config_.celery.task.duration;
-  const Duration spread = spread_of_times(duration) + spread_of_times(config_.celery.service.latency);
-  const faults::TimedStep finishing{
-      series_.buckets(), {*fault_free, (duration.smallest() + spread) * kRoundsPerCycle}, faults::kWriteSlack + spread};
+  const Duration call_spread = spread_of_times(config_.celery.service.latency);
+  const Duration spread = spread_of_times(duration) + call_spread;
+  const Duration wait_spread = spread / int64_t{config_.cluster.workers.concurrency};
+  const Duration cycle = (duration.smallest() + spread) * kRoundsPerCycle;
+  const std::array<faults::TimedStep, 3> steps{{
+      {own.started, {usual->started, cycle}, faults::kWriteSlack + wait_spread},
+      {own.overruns, {usual->overruns, cycle}, faults::kWriteSlack + call_spread},
+      {own.finished, {usual->finished, cycle}, faults::kWriteSlack + spread},
+  }};
+
+  scenarios::TimedRecoveries found{evidence.by_progress};
+  found.held = faults::held_results(own.started, usual->started, spread);
+  std::ranges::move(faults::held_results(own.overruns, usual->overruns, call_spread), std::back_inserter(found.held));
+  const std::vector<faults::LedgerEntry> faults = faults::disrupting_faults(simulation.injector()->ledger());
+  if (faults.empty()) return found;
   faults::KnownOutages known{evidence.by_progress, evidence.by_progress};
   if (simulation.driver().gave_up()) known.gave_up_at = evidence.options.observed_until;
-  scenarios::TimedRecoveries found{faults::simulated_recoveries({&finishing, 1}, faults, std::move(known))};
-  if (const std::optional<faults::MissingInput> rest = missing_tasks(config_, finishing);
+  found.episodes = faults::simulated_recoveries(steps, faults, std::move(known));
+  if (const std::optional<faults::MissingInput> rest = missing_tasks(config_, steps.front());
       rest && !found.episodes.empty() && !found.episodes.back().censored &&
       found.episodes.back().ended > evidence.options.input_ended)
     faults::project_recovery(*rest, simulation.scenario().expect.recovery_time.max, found.episodes.back());
-  found.stays_slower_by = faults::lasting_slowdown(finishing.buckets, *fault_free, faults, found.episodes);
+  found.stays_slower_by = faults::lasting_slowdown(own.finished, usual->finished, faults, found.episodes);
   return found;
 }
 

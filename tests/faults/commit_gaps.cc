@@ -29,8 +29,9 @@ struct GapScript {
   }
   GapScript& fault(int64_t ms) { return mark(ms, FaultMark::Kind::kFirstEffect); }
   /// Against a fault-free run that commits every 100 ms until 10 s.
-  std::vector<Episode> episodes() const {
-    return find_commit_gaps(history, progress_of(GapScript().commits(100, 10'000).history), Time{} + 15_s);
+  std::vector<Episode> episodes(std::vector<std::string> signals = {}) const {
+    return find_commit_gaps(history, progress_of(GapScript().commits(100, 10'000).history),
+                            {.observed_until = Time{} + 15_s, .signals = std::move(signals)});
   }
 
   History history{gap_vocabulary(), {}};
@@ -47,6 +48,14 @@ TEST(CommitGaps, a_failover_lasts_from_the_fault_to_the_next_commit_and_its_mile
   EXPECT_EQ(episodes[0].phases.elect, 200_ms);
   EXPECT_EQ(episodes[0].phases.catch_up, 50_ms);
   EXPECT_FALSE(episodes[0].censored || episodes[0].disturbance);
+}
+
+TEST(CommitGaps, a_gap_after_a_shutdown_signal_is_a_recovery_although_the_process_has_not_exited) {
+  GapScript script;
+  script.commits(100, 2000).mark(2050, FaultMark::Kind::kStarted).commits(4000, 7000).fault(7050).commits(7100, 10'000);
+  const std::vector<Episode> episodes = script.episodes({"F1"});
+  ASSERT_EQ(episodes.size(), 1u);
+  EXPECT_EQ(episodes[0].total(), 1950_ms);
 }
 
 TEST(CommitGaps, a_fault_that_delays_no_commit_is_no_recovery) {

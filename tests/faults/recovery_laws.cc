@@ -3,8 +3,12 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <string>
+#include <utility>
 #include <vector>
 
+#include "faults/cross_check.h"
+#include "faults/kind.h"
 #include "faults/simulated_recovery.h"
 #include "wavetank/random.h"
 
@@ -23,7 +27,7 @@ using QueuedResults = std::vector<QueuedResult>;
 
 Time end_of_period(Time at, Duration period) { return period == 0_s ? at : Time{} + period * (at.ns / period.ns + 1); }
 
-/// One server with a queue, which stops for each fault.
+/// One server with a queue, which stops for each fault from its start.
 struct QueueJob {
   explicit QueueJob(uint64_t seed) : random(seed) {
     every = one_of({200_ms, 200_ms, 2_s, 5_s});
@@ -31,7 +35,21 @@ struct QueueJob {
     commit = batch == 0_s ? one_of({0_s, 1_s, 5_s, 10_s}) : 0_s;
     service = batch == 0_s ? between(1_ms, 120_ms) : 0_s;
     const Time at = Time{} + between(0_s, kCommonPeriod);
-    faults.push_back({.id = "first", .first_effect = at, .end = at + between(1_s, 25_s), .touched = 1});
+    kind = all_fault_kinds()[seed % all_fault_kinds().size()].name;
+    uneven = random.below(2) == 0;
+    add_fault("first", at, between(1_s, 25_s));
+  }
+
+  /// As in a simulation, the ledger counts a shutdown only when the process exits.
+  void add_fault(std::string id, Time at, Duration length) {
+    const Time counted = kind == "stop" ? at + length * 3 / 4 : at;
+    faults.push_back({std::move(id), kind, true, true, counted, at, at + length, 1});
+  }
+
+  /// Half to one and a half times `service` if the results are uneven. It repeats with the common period.
+  Duration service_of(Time due) const {
+    if (!uneven) return service;
+    return service * static_cast<int64_t>(50 + mix64(static_cast<uint64_t>(due.ns % kCommonPeriod.ns)) % 101) / 100;
   }
 
   Duration one_of(const std::vector<Duration>& values) { return values[random.below(values.size())]; }
@@ -45,9 +63,9 @@ struct QueueJob {
     for (Time due; due < Time{} + input; due += every) {
       free = std::max(free, end_of_period(due, batch));
       for (const LedgerEntry& fault : faults)
-        if (faulty && free >= fault.first_effect && free < fault.end) free = fault.end;
-      free += service;
-      all.push_back({due, free + batch / 4 + (faulty && free >= faults[0].first_effect ? slower : 0_s)});
+        if (faulty && free >= fault.start && free < fault.end) free = fault.end;
+      free += service_of(due);
+      all.push_back({due, free + batch / 4 + (faulty && free >= faults[0].start ? slower : 0_s)});
     }
     return all;
   }
@@ -71,13 +89,17 @@ struct QueueJob {
   }
   std::vector<Episode> recoveries() const { return recoveries(results()); }
 
+  std::vector<HeldResults> held(const QueuedResults& all) const {
+    return held_results(buckets(all, commit), buckets(results(false), commit), std::max(batch, commit));
+  }
+
   /// As the manual states it.
-  Duration allowance() const { return std::max(batch + batch / 4 + service + kWriteSlack, batch * 2); }
+  Duration allowance() const { return std::max(batch + batch / 4 + service * 3 / 2 + kWriteSlack, batch * 2); }
 
   /// Delays a few runs of results that are written after the first effect.
   QueuedResults with_stalls(QueuedResults all) {
     for (int stall = 0; stall < 3; ++stall) {
-      const Time from = faults[0].first_effect + between(0_s, 25_s);
+      const Time from = faults[0].start + between(0_s, 25_s);
       const Time until = from + between(0_s, 6_s);
       const Duration extra = between(0_s, 8_s);
       for (QueuedResult& result : all)
@@ -87,6 +109,8 @@ struct QueueJob {
   }
 
   Random random;
+  std::string kind;
+  bool uneven = false;
   Duration every;  // between two results; more than a second stands for windows
   Duration batch;
   Duration commit;
@@ -123,8 +147,7 @@ TEST(RecoveryLaws, moving_a_fault_by_whole_periods_leaves_its_recovery_the_same)
   for_generated_series([](QueueJob& job) {
     LedgerEntry& fault = job.faults[0];
     const Duration before = longest_recovery(job.recoveries());
-    fault.first_effect += kCommonPeriod * 2;
-    fault.end += kCommonPeriod * 2;
+    for (Time* time : {&fault.start, &fault.first_effect, &fault.end}) *time += kCommonPeriod * 2;
     EXPECT_LE(std::abs((longest_recovery(job.recoveries()) - before).ns), (1_s).ns);
   });
 }
@@ -134,7 +157,7 @@ TEST(RecoveryLaws, a_later_fault_does_not_change_a_committed_recovery) {
     const std::vector<Episode> alone = job.recoveries();
     if (alone.empty()) return;
     const Time at = alone.back().ended + job.commit + job.batch + kRecoveryHold + job.between(0_s, 20_s);
-    job.faults.push_back({.id = "second", .first_effect = at, .end = at + job.between(0_s, 15_s), .touched = 1});
+    job.add_fault("second", at, job.between(0_s, 15_s));
     const Episode first = job.recoveries().at(0);
     EXPECT_EQ(first.began, alone[0].began);
     EXPECT_EQ(first.ended, alone[0].ended);
@@ -145,9 +168,9 @@ TEST(RecoveryLaws, a_later_fault_does_not_change_a_committed_recovery) {
 TEST(RecoveryLaws, a_recovery_starts_at_the_first_effect_and_holds_all_downtime) {
   for_generated_series([](QueueJob& job) {
     const LedgerEntry& fault = job.faults[0];
-    for (const Episode& episode : job.recoveries()) EXPECT_EQ(episode.began, fault.first_effect);
-    job.downtime.push_back({.began = fault.first_effect, .ended = fault.end});
-    EXPECT_EQ(longest_recovery(job.recoveries(job.results(false))), fault.end - fault.first_effect);
+    for (const Episode& episode : job.recoveries()) EXPECT_EQ(episode.began, fault.start);
+    job.downtime.push_back({.began = fault.start, .ended = fault.end});
+    EXPECT_EQ(longest_recovery(job.recoveries(job.results(false))), fault.end - fault.start);
   });
 }
 
@@ -187,9 +210,56 @@ TEST(RecoveryLaws, a_job_that_stays_slower_has_recovered_only_within_the_allowan
 
 TEST(RecoveryLaws, a_fault_that_makes_nothing_late_has_no_recovery) {
   for_generated_series([](QueueJob& job) {
-    job.faults[0].end = job.faults[0].first_effect + job.between(0_s, kWriteSlack);
+    job.faults[0].end = job.faults[0].start + job.between(0_s, kWriteSlack);
     EXPECT_TRUE(job.recoveries().empty());
   });
+}
+
+TEST(RecoveryLaws, a_fault_that_outlasts_the_input_has_a_recovery_until_its_end) {
+  for_generated_series([](QueueJob& job) {
+    LedgerEntry& fault = job.faults[0];
+    job.input = fault.start - Time{} + job.between(11_s, 30_s);
+    fault.end = Time{} + job.input + job.between(15_s, 60_s);
+    const std::vector<Episode> episodes = job.recoveries();
+    ASSERT_EQ(episodes.size(), 1U);
+    EXPECT_EQ(episodes[0].began, fault.start);
+    EXPECT_GE(episodes[0].ended, fault.end);
+  });
+}
+
+TEST(RecoveryLaws, the_cross_check_accepts_the_recoveries_of_the_rule) {
+  for_generated_series([](QueueJob& job) {
+    const QueuedResults results = job.with_stalls(job.results());
+    std::vector<Episode> episodes = job.recoveries(results);
+    cross_check_recoveries(job.held(results), job.faults, episodes);
+    EXPECT_TRUE(std::ranges::none_of(episodes, &Episode::understated));
+  });
+}
+
+TEST(RecoveryLaws, the_cross_check_finds_an_outage_of_which_the_recovery_has_only_the_end) {
+  for_generated_series([](QueueJob& job) {
+    LedgerEntry& fault = job.faults[0];
+    fault.end = fault.start + 60_s;
+    std::vector<Episode> episodes{{.faults = {fault.id}, .began = fault.end - 5_s, .ended = fault.end}};
+    cross_check_recoveries(job.held(job.results()), job.faults, episodes);
+    const Episode longest = std::ranges::max(episodes, {}, &Episode::total);
+    EXPECT_TRUE(longest.understated && longest.censored);
+    EXPECT_GE(longest.total(), 30_s);
+    EXPECT_LE(longest.total(), longest_recovery(job.recoveries()));
+  });
+}
+
+TEST(RecoveryLaws, a_short_stall_that_grows_into_a_long_one_is_a_recovery_from_the_first_effect) {
+  QueueJob job(1);
+  job.every = 200_ms;
+  job.batch = job.commit = job.service = 0_s;
+  job.faults[0].end = Time::never();
+  QueuedResults results = job.results(false);
+  results.at(300).written += 2_s;
+  results.at(330).written += 80_s;
+  const std::vector<Episode> episodes = job.recoveries(results);
+  ASSERT_EQ(episodes.size(), 1U);
+  EXPECT_EQ(episodes[0].began, job.faults[0].start);
 }
 
 /// The exception to "a recovery starts at the first effect". Without it, a lasting fault with a rare hiccup would have

@@ -197,6 +197,7 @@ scenarios::TimedRecoveries JudgedCopies::recoveries(const scenarios::RecoveryEvi
         {by_progress_.at(copy), baseline_of(copy, evidence.fault_free_progress), outputs.at(copy), options});
     episodes_[copy] = std::move(own.episodes);
     all.stays_slower_by = std::max(all.stays_slower_by, own.stays_slower_by);
+    std::ranges::move(own.held, std::back_inserter(all.held));
     all.look_ahead = std::max(all.look_ahead, own.look_ahead);
   }
   all.episodes = join_recoveries(episodes_);

@@ -2,8 +2,10 @@
 #include "systems/pipeline/checks/output_recovery.h"
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
+#include "faults/cross_check.h"
 #include "faults/recovery_outage.h"
 #include "faults/simulated_recovery.h"
 #include "systems/pipeline/checks/output_stalls.h"
@@ -94,9 +96,22 @@ std::vector<faults::Episode> OutputRecovery::progress_episodes(const scenarios::
 scenarios::TimedRecoveries OutputRecovery::recoveries(const scenarios::RecoveryEvidence& evidence,
                                                       std::span<const faults::LedgerEntry> ledger,
                                                       bool converged) const {
-  const std::vector<faults::LedgerEntry> faults = faults::disrupting_faults(ledger);
-  if (faults.empty() || evidence.fault_free_output.empty()) return {evidence.by_progress};
+  if (evidence.fault_free_output.empty()) return {evidence.by_progress};
   const OutputTimes fault_free = decode<OutputTimes>(evidence.fault_free_output).value();
+  scenarios::TimedRecoveries found = measure(evidence, fault_free, faults::disrupting_faults(ledger), converged);
+  for (size_t i = 0; i < times_.sinks.size(); ++i) {
+    const SinkStepTimes& usual = fault_free.sinks.at(i);
+    const Duration shift = usual.transactional || holds_results(usual) ? fault_free.cycle : 0_s;
+    std::ranges::move(faults::held_results(times_.sinks[i].readable, usual.readable, shift),
+                      std::back_inserter(found.held));
+  }
+  return found;
+}
+
+scenarios::TimedRecoveries OutputRecovery::measure(const scenarios::RecoveryEvidence& evidence,
+                                                   const OutputTimes& fault_free,
+                                                   std::span<const faults::LedgerEntry> faults, bool converged) const {
+  if (faults.empty()) return {evidence.by_progress};
   std::vector<faults::TimedStep> steps = output_steps(fault_free);
   std::vector<faults::WrittenResults> usual_reads;
   if (std::ranges::any_of(fault_free.sinks, [](const auto& sink) { return sink.windowed || !writes_steadily(sink); })) {

@@ -22,6 +22,8 @@ class OutputRecovery {
                                         std::span<const faults::LedgerEntry> ledger, bool converged) const;
 
  private:
+  scenarios::TimedRecoveries measure(const scenarios::RecoveryEvidence& evidence, const OutputTimes& fault_free,
+                                     std::span<const faults::LedgerEntry> faults, bool converged) const;
   static bool writes_steadily(const SinkStepTimes& fault_free);
   bool holds_results(const SinkStepTimes& fault_free) const;
   std::vector<faults::TimedStep> output_steps(const OutputTimes& fault_free) const;
