@@ -1,0 +1,37 @@
+// What each change of the rule for recoveries affects.
+#include "reports/recovery_rules.h"
+
+#include <algorithm>
+
+namespace wavetank::reports {
+namespace {
+
+uint32_t newest_recovery_rule(const scenarios::SuiteResult& suite) {
+  uint32_t rule = 0;
+  for (const scenarios::RunResult& run : suite.runs) rule = std::max(rule, run.recovery_rule);
+  return rule;
+}
+
+bool differs_under_rule_2(const scenarios::RunResult& run, const scenarios::SuiteResult& other) {
+  if (std::ranges::count(run.ledger, "stop", &faults::LedgerEntry::kind) != 0) return true;
+  if (run.real || scenarios::has_no_result(run.outcome)) return false;
+  const auto measured_otherwise = [&](const scenarios::RunResult& same) {
+    return same.digest == run.digest &&
+           !std::ranges::equal(same.episodes, run.episodes, {}, &faults::Episode::began, &faults::Episode::began);
+  };
+  return !run.counts.of_records || std::ranges::any_of(other.runs, measured_otherwise);
+}
+
+}  // namespace
+
+bool have_comparable_recoveries(const scenarios::SuiteResult& before, const scenarios::SuiteResult& now) {
+  static_assert(scenarios::kRecoveryRule == 2, "say here which runs the new rule affects");
+  const uint32_t rule_before = newest_recovery_rule(before);
+  const uint32_t rule = newest_recovery_rule(now);
+  if (rule_before == rule) return true;
+  if (std::min(rule_before, rule) != 1 || std::max(rule_before, rule) != 2) return false;
+  return std::ranges::none_of(before.runs,
+                              [&](const scenarios::RunResult& run) { return differs_under_rule_2(run, now); });
+}
+
+}  // namespace wavetank::reports
