@@ -4,10 +4,14 @@ import random
 from dataclasses import dataclass
 from typing import Any
 
+from recovery_faults import INPUT_FAULTS, REAL_ONLY, SYSTEMS_OF, faults_by_kind, product_kinds
+
 SYSTEMS = ("flink", "kafka-streams", "spark", "kafka-consumer", "storm", "barrier", "active-replicas", "celery")
 PERIOD = 12  # seconds; a multiple of every generated commit, window, heartbeat and transaction sweep period
 SESSION = {"session_timeout": "7s"}  # no multiple of the heartbeat interval, so the two timers do not tie
 BROKERS = {"kafka": {"transaction_sweep_interval": "6s"}}
+KINDS = [kind for kind in product_kinds() if kind not in REAL_ONLY]
+LONG_FAULT = 20  # seconds
 
 Scenario = dict[str, Any]
 
@@ -19,6 +23,20 @@ class Job:
     at: float
     cycle: int
     warm: bool
+    seconds: int  # for which the fault lasts
+    long_fault: Scenario  # the same fault, lasting for LONG_FAULT
+
+    def seconds_without_workers(self) -> float:
+        """For how long the fault keeps every worker from working; 0 if some worker may go on."""
+        if self.fault.get("stop", {}).get("nodes") == "workers":
+            stops_at_signal = self.scenario["system"] in ("kafka-streams", "kafka-consumer", "celery")
+            return int(self.fault["restart_after"].removesuffix("ms")) / 1000 if stops_at_signal else self.seconds
+        kinds = ("kill", "power_off", "replace", "pause", "partition")
+        return self.seconds if any(self.fault.get(kind) == "workers" for kind in kinds) else 0
+
+    def allowance(self) -> float:
+        """The longest outage that may go unnoticed: a batch or a commit may be one cycle late."""
+        return 1.5 if self.scenario["system"] == "celery" else self.cycle + 2
 
 
 def system_settings(system: str, cycle: int, transactional: bool) -> Scenario:
@@ -75,12 +93,13 @@ def celery_job(draw: random.Random) -> Scenario:
     }
 
 
-def generate(number: int) -> Job:
+def crash_or_pause(number: int, system: str = "") -> Job:
     draw = random.Random(number)
-    system = SYSTEMS[number % len(SYSTEMS)]
+    system = system or SYSTEMS[number % len(SYSTEMS)]
     cycle = draw.choice((2, 4, 6))
     scenario = celery_job(draw) if system == "celery" else stream_job(system, cycle, draw)
-    length = f"{draw.choice((2, 3, 7))}s"
+    seconds = draw.choice((2, 3, 7))
+    length = f"{seconds}s"
     fault = draw.choice(
         (
             {"kill": "worker-1", "restart_after": length},
@@ -91,4 +110,26 @@ def generate(number: int) -> Job:
     )
     warm = "start" in scenario or "scale" in scenario
     at = draw.choice((0, 1.3, 2.7)) + (0 if warm else 2 * PERIOD)
-    return Job(scenario | {"system": system}, fault, at, cycle, warm)
+    long_fault = {key: f"{LONG_FAULT}s" if value == length else value for key, value in fault.items()}
+    return Job(scenario | {"system": system}, fault, at, cycle, warm, seconds, long_fault)
+
+
+def systems_for(kind: str) -> tuple[str, ...]:
+    return SYSTEMS_OF.get(kind, tuple(each for each in SYSTEMS if each != "celery" or kind not in INPUT_FAULTS))
+
+
+def generate(number: int) -> Job:
+    """Consecutive numbers go through the kinds of fault, and each round gives a kind to the next system."""
+    round_number, place = divmod(number, len(KINDS))
+    kind = KINDS[place]
+    systems = systems_for(kind)
+    job = crash_or_pause(number, systems[(round_number + place) % len(systems)])
+    draw = random.Random(f"tasks {number}")
+    if job.scenario["system"] == "celery" and draw.random() < 0.6:
+        job.scenario["cluster"]["workers"]["concurrency"] = 12
+        job.scenario["celery"]["task"]["duration"] = draw.choice(("lognormal(p50: 300ms, p99: 15s)", "uniform(0s, 4s)"))
+    job.seconds = draw.choice((2, 3, 7))
+    job.fault, job.long_fault = (
+        faults_by_kind(random.Random(f"fault {number}"), seconds)[kind] for seconds in (job.seconds, LONG_FAULT)
+    )
+    return job

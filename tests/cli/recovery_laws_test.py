@@ -1,10 +1,11 @@
 """The laws of recovery time on generated jobs. tests/faults/recovery_laws.cc checks them on series.
 
-WAVETANK_LAW_JOBS=100..599 checks those jobs in place of the first 24.
+WAVETANK_LAW_JOBS=0..199 checks those jobs in place of the sample.
 """
 
 import json
 import os
+import random
 import statistics
 import sys
 import unittest
@@ -13,10 +14,12 @@ from typing import Any
 
 sys.dont_write_bytecode = True
 from model_runs import ModelRun  # noqa: E402
-from recovery_jobs import PERIOD, Job, Scenario, generate  # noqa: E402
+from recovery_faults import INPUT_FAULTS, REAL_ONLY, faults_by_kind, product_kinds  # noqa: E402
+from recovery_jobs import LONG_FAULT, PERIOD, Job, Scenario, crash_or_pause, generate  # noqa: E402
 
 SECOND = 10**9
 SLACK = 2  # seconds by which a commit may always be late
+SAMPLE = range(4, 200, 12)
 
 Result = dict[str, Any]
 
@@ -33,6 +36,7 @@ def simulate(job: Job, duration: float, *faults: tuple[float, Scenario], seed: i
     }
     run = ModelRun("".join(f"{key}: {json.dumps(value)}\n" for key, value in scenario.items()), f"--seed={seed}")
     assert run.result and run.result["findings"], run.printed
+    assert not any(each["understated"] for each in run.result["episodes"]), (scenario, seed, run.result["episodes"])
     return run.result
 
 
@@ -42,6 +46,10 @@ def recovery(result: Result) -> float:
 
 def unfinished(result: Result) -> bool:
     return any(each["censored"] for each in result["episodes"])
+
+
+def meets_the_limit(result: Result) -> bool:
+    return next(each for each in result["findings"] if each["invariant"] == "recovery-time")["verdict"] == "holds"
 
 
 def same(one: float, other: float) -> bool:
@@ -60,6 +68,8 @@ class Laws:
         self.job = job
         self.fault = (job.at, job.fault)
         self.long = simulate(job, job.at + 70, self.fault)
+        # A process that works until it exits is hit only then.
+        self.hit = max(job.at, (self.long["ledger"][0]["first_effect_ns"] or 0) / SECOND)
         self.recovered = max((each["ended_ns"] / SECOND for each in self.long["episodes"]), default=job.at + 7)
         self.duration = self.recovered + 2 * job.cycle + 8
         self.short = simulate(job, self.duration, self.fault)
@@ -73,6 +83,11 @@ class Laws:
                 own += [recovery(simulate(self.job, self.duration, self.fault, seed=seed)) for seed in seeds]
                 other += map(changed, seeds)
         return None if same_outcomes(own, other) else (own, other)
+
+    def is_shorter(self, cut: Result, whole: Result) -> bool:
+        """Spark catches up in whole batches, and the input that `cut` lacks may have been one more."""
+        longest = recovery(cut) + (self.job.cycle if self.job.scenario["system"] == "spark" else 0)
+        return longest < recovery(whole) and not same(longest, recovery(whole))
 
     def more_input_changes_nothing(self) -> object:
         if unfinished(self.long) or unfinished(self.short) or not same(recovery(self.short), recovery(self.long)):
@@ -112,13 +127,32 @@ class Laws:
     def the_end_of_the_input_hides_nothing(self) -> object:
         if recovery(self.long) < 8:
             return None
-        cut = simulate(self.job, self.job.at + recovery(self.long) * 0.6, self.fault)
-        shorter = recovery(cut) < recovery(self.long) and not same(recovery(cut), recovery(self.long))
-        return (recovery(cut), recovery(self.long)) if shorter and not unfinished(cut) else None
+        cut = simulate(self.job, self.hit + recovery(self.long) * 0.6, self.fault)
+        hidden = self.is_shorter(cut, self.long) and meets_the_limit(cut)
+        return (recovery(cut), recovery(self.long)) if hidden else None
+
+    def downtime_always_counts(self) -> object:
+        away = self.job.seconds_without_workers()
+        return (away, self.long["episodes"]) if recovery(self.long) < away - self.job.allowance() else None
+
+    def a_fault_that_outlasts_the_input_hides_nothing(self) -> object:
+        if self.job.long_fault == self.job.fault:
+            return None
+        fault = (self.job.at, self.job.long_fault)
+        end = self.hit + LONG_FAULT / 2
+        cut = simulate(self.job, end, fault)
+        if not meets_the_limit(cut):
+            return None
+        whole = simulate(self.job, self.hit + LONG_FAULT + 30, fault)
+        # No run can show a stall that would have begun after the end of its input.
+        whole["episodes"] = [each for each in whole["episodes"] if each["began_ns"] < end * SECOND]
+        return (cut["episodes"], whole["episodes"]) if self.is_shorter(cut, whole) else None
 
     def a_harmless_fault_meets_the_limit(self) -> object:
-        finding = next(each for each in self.harmless["findings"] if each["invariant"] == "recovery-time")
-        return finding if self.harmless["episodes"] or finding["verdict"] != "holds" else None
+        return self.harmless["findings"] if self.harmless["episodes"] or not meets_the_limit(self.harmless) else None
+
+    def a_fault_of_the_input_has_no_recovery_and_meets_no_limit(self) -> object:
+        return self.long["findings"] if self.long["episodes"] or meets_the_limit(self.long) else None
 
 
 LAWS = (
@@ -127,26 +161,40 @@ LAWS = (
     Laws.a_later_fault_changes_nothing,
     Laws.a_recovery_covers_the_lateness_from_the_first_effect,
     Laws.the_end_of_the_input_hides_nothing,
+    Laws.downtime_always_counts,
+    Laws.a_fault_that_outlasts_the_input_hides_nothing,
     Laws.a_harmless_fault_meets_the_limit,
 )
 
 
+def laws_of(job: Job) -> tuple[Callable[[Laws], object], ...]:
+    if INPUT_FAULTS & job.fault.keys():
+        return Laws.a_fault_of_the_input_has_no_recovery_and_meets_no_limit, Laws.a_harmless_fault_meets_the_limit
+    return LAWS
+
+
 class GeneratedJobs(unittest.TestCase):
     def test_every_job_keeps_the_laws(self) -> None:
-        first, last = map(int, os.environ.get("WAVETANK_LAW_JOBS", "0..23").split(".."))
-        for number in range(first, last + 1):
+        numbers = SAMPLE
+        if chosen := os.environ.get("WAVETANK_LAW_JOBS"):
+            first, last = map(int, chosen.split(".."))
+            numbers = range(first, last + 1)
+        for number in numbers:
             laws = Laws(generate(number))
-            for law in LAWS:
+            for law in laws_of(laws.job):
                 with self.subTest(law.__name__, job=number):
                     self.assertIsNone(law(laws), laws.job)
 
+    def test_every_kind_of_fault_is_generated(self) -> None:
+        self.assertCountEqual([*faults_by_kind(random.Random(0), 1), *REAL_ONLY], product_kinds())
+
     def test_the_wait_after_the_end_of_the_input_is_no_gap(self) -> None:
-        for job in map(generate, range(7)):
+        for job in map(crash_or_pause, range(7)):
             cut, whole = (simulate(job, end)["consumer"]["longest_gap"]["length_ns"] / SECOND for end in (24.3, 45))
             self.assertLess(cut, whole + 0.2, job)
 
     def test_the_first_batch_of_a_warm_run_can_be_late(self) -> None:
-        job = generate(146)
+        job = crash_or_pause(146)
         self.assertAlmostEqual(recovery(simulate(job, 20, (0, job.fault))), 2.7, delta=0.5)
 
 
@@ -158,22 +206,22 @@ class Counterexamples(unittest.TestCase):
         return [recovery(simulate(job, at + 30, (at, job.fault), seed=seed + 1)) for seed in range(seeds)]
 
     def test_the_transaction_sweep_of_the_brokers_is_a_period_too(self) -> None:
-        job = generate(137)
+        job = crash_or_pause(137)
         job.scenario["kafka"] = {"transaction_sweep_interval": "10s"}
         first, moved, whole = (self.recoveries(job, shift)[0] for shift in (0, PERIOD, 60))
         self.assertEqual((same(first, moved), same(first, whole)), (False, True), (first, moved, whole))
 
     def test_a_session_that_expires_as_a_heartbeat_arrives_has_two_outcomes(self) -> None:
-        job = generate(347)
+        job = crash_or_pause(347)
         job.scenario["consumer"]["session_timeout"] = "6s"
         self.assertEqual({round(each) for each in self.recoveries(job, 0, seeds=5)}, {5, 8})
 
     def test_a_crash_just_before_a_heartbeat_is_detected_a_heartbeat_sooner(self) -> None:
-        before, after = (self.recoveries(generate(371), shift)[0] for shift in (-0.001, 0.001))
+        before, after = (self.recoveries(crash_or_pause(371), shift)[0] for shift in (-0.001, 0.001))
         self.assertAlmostEqual(after - before, 3, delta=0.1)
 
     def test_a_window_that_storm_emits_again_is_not_late(self) -> None:
-        job = generate(188)
+        job = crash_or_pause(188)
         job.scenario["storm"]["offset_commit_period"] = "30s"
         result = simulate(job, 100, (job.at, job.fault), (65, job.fault))
         self.assertEqual([each["began_ns"] / SECOND for each in result["episodes"]], [job.at, 65])
