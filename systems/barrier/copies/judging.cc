@@ -197,6 +197,7 @@ scenarios::TimedRecoveries JudgedCopies::recoveries(const scenarios::RecoveryEvi
         {by_progress_.at(copy), baseline_of(copy, evidence.fault_free_progress), outputs.at(copy), options});
     episodes_[copy] = std::move(own.episodes);
     all.stays_slower_by = std::max(all.stays_slower_by, own.stays_slower_by);
+    std::ranges::move(own.held, std::back_inserter(all.held));
     all.look_ahead = std::max(all.look_ahead, own.look_ahead);
   }
   all.episodes = join_recoveries(episodes_);
@@ -246,7 +247,7 @@ void JudgedCopies::read_back(const scenarios::Measurements& measured) {
     deployments_.push_back(&job(copy).deployment());
   }
   join_output_logs(deployments_, whole());
-  consumer_ = measure_whole_output(whole(), copies(), results_, measured.end);
+  consumer_ = measure_whole_output(whole(), copies(), results_, measured);
 }
 
 scenarios::CopyResult JudgedCopies::row_of(uint32_t copy, const scenarios::RunResult& own, Time end,
