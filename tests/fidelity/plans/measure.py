@@ -37,9 +37,8 @@ def build(application: str) -> None:
         shutil.rmtree(libraries, ignore_errors=True)
         subprocess.run(["mvn", "--batch-mode", "--quiet", "-f", pom, "dependency:copy-dependencies",
                         f"-DoutputDirectory={libraries}"], check=True)
-    sources = [HERE / "applications" / f"{name}.java" for name in (main_class, "Settings")]
-    subprocess.run(["javac", "-proc:none", "-cp", f"{libraries}/*", "-d", BUILD / example / "classes", *sources],
-                   check=True)
+    subprocess.run(["javac", "-proc:none", "-cp", f"{libraries}/*", "-d", BUILD / example / "classes", "-sourcepath",
+                    HERE / "applications", HERE / "applications" / f"{main_class}.java"], check=True)
 
 
 def processes(plan: Plan) -> dict:

@@ -1,5 +1,8 @@
 // Runs a JobManager, and submits a job that copies orders. With stateful=true, they pass through keyed state.
+// With rpc.delay=AFTER,LENGTH,DELAY in milliseconds, RPCs are delayed for a time that counts from the submission.
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.time.Duration;
+import java.util.Arrays;
 import org.apache.flink.api.common.eventtime.WatermarkStrategy;
 import org.apache.flink.api.common.serialization.SimpleStringSchema;
 import org.apache.flink.configuration.Configuration;
@@ -20,6 +23,7 @@ public final class FlinkCopy {
     Configuration flink = GlobalConfiguration.loadConfiguration(settings.get("config"));
     settings.of("flink.").forEach((name, value) -> flink.setString((String) name, (String) value));
     flink.setString("execution.checkpointing.dir", "file://" + System.getenv("WAVETANK_SHARED"));
+    DelayingRelay relay = settings.get("rpc.delay") == null ? null : relayRpcs(flink);
     new StandaloneSessionClusterEntrypoint(flink).startCluster();
 
     var environment = StreamExecutionEnvironment.createRemoteEnvironment("localhost", 8081, flink);
@@ -28,7 +32,17 @@ public final class FlinkCopy {
       orders = orders.keyBy(order -> JSON.readTree(order).get("key").asLong()).reduce((last, next) -> next);
     orders.sinkTo(sink(settings));
     environment.executeAsync("copier");
+    if (relay != null) {
+      var times = Arrays.stream(settings.get("rpc.delay").split(",")).map(Long::valueOf).map(Duration::ofMillis).toList();
+      relay.delay(times.get(0), times.get(1), times.get(2));
+    }
     Thread.currentThread().join();
+  }
+
+  private static DelayingRelay relayRpcs(Configuration flink) throws Exception {
+    int port = Integer.parseInt(flink.getString("jobmanager.rpc.port", null));
+    flink.setString("jobmanager.rpc.bind-port", String.valueOf(port + 1));
+    return new DelayingRelay(port, port + 1);
   }
 
   private static KafkaSource<String> source(Settings settings) {
