@@ -8,6 +8,7 @@ namespace {
 EngineConfig flink_2() {
   EngineConfig config;
   config.heartbeat = {10_s, 50_s, 2};
+  config.rpc_timeout = 10_s;  // pekko.ask.timeout
   config.checkpoint.timeout = 600_s;
   config.checkpoint.random_start = true;
   config.checkpoint.rollback = false;
@@ -34,6 +35,7 @@ EngineConfig flink_2() {
 EngineConfig flink_1_12() {
   EngineConfig config = flink_2();
   config.heartbeat.rpc_failures = kHeartbeatTimeoutOnly;
+  config.rpc_timeout = {};  // nothing waits for the calls of a checkpoint
   // The default restart strategy has a fixed delay.
   config.restart.multiplier_percent = 100;
   config.restart.jitter = {};

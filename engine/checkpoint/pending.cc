@@ -101,8 +101,8 @@ Checkpoints::Actions Checkpoints::advance(Actions actions, Time now) {
       append(discard(AbortReason::kSubsumed));
     } else if (pending_->skipped) {
       aborted_ = pending_->checkpoint;
+      actions.emplace_back(Aborted{aborted_, *pending_->skipped});
       pending_.reset();
-      actions.emplace_back(Aborted{aborted_, AbortReason::kSubsumed});
     } else if (failures_ == config_.tolerable_failures &&
                std::ranges::any_of(later_, [](const Pending& later) { return later.declined_by != 0; })) {
       append(discard(AbortReason::kJobRestarted));
@@ -113,10 +113,10 @@ Checkpoints::Actions Checkpoints::advance(Actions actions, Time now) {
   return actions;
 }
 
-Checkpoints::Actions Checkpoints::skip(uint64_t checkpoint, Time now) {
+Checkpoints::Actions Checkpoints::skip(uint64_t checkpoint, Time now, AbortReason reason) {
   Pending* const pending = find(checkpoint);
   if (pending == nullptr || pending->missing == 0) return {};
-  pending->skipped = true;
+  pending->skipped = reason;
   return advance({}, now);
 }
 

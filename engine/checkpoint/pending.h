@@ -78,8 +78,8 @@ class Checkpoints {
   Actions reserved(uint64_t checkpoint);
   Actions acknowledge(const AcknowledgeCheckpoint& ack, Time now);
   Actions decline(uint64_t checkpoint, uint32_t task, Time now);
-  /// A source has begun a newer checkpoint instead. This one ends as subsumed, which is no failure.
-  Actions skip(uint64_t checkpoint, Time now);
+  /// Ends the checkpoint without counting a failure. By default, a source has begun a newer checkpoint instead.
+  Actions skip(uint64_t checkpoint, Time now, AbortReason reason = AbortReason::kSubsumed);
   /// The manifest of `checkpoint` and the pointer to it are durable.
   Actions stored(uint64_t checkpoint, Time now);
   /// The manifest could not be stored, and no pointer to it was written.
@@ -128,7 +128,7 @@ class Checkpoints {
     uint32_t missing;
     bool drained = true;
     uint32_t declined_by = 0;  ///< a task, while an older checkpoint is still pending
-    bool skipped = false;
+    std::optional<AbortReason> skipped = {};
   };
 
   const Pending* find(uint64_t checkpoint) const;

@@ -17,9 +17,9 @@ inline constexpr DifferenceName kFlinkCrashDetection{"flink-crash-detection",
                                                      "the heartbeat timeout."};
 inline constexpr DifferenceName kFlinkHangTimeouts{
     "flink-hang-timeouts", "The job restarted because a deployment or a commit hung. Flink keeps waiting."};
-inline constexpr DifferenceName kFlinkHeartbeatPhase{"flink-heartbeat-phase",
-                                                     "A silent worker was missed before a whole heartbeat timeout had "
-                                                     "passed, and no `phase` covers the heartbeat interval."};
+inline constexpr DifferenceName kFlinkHeartbeatPhase{
+    "flink-heartbeat-phase",
+    "No run reaches this, because the seed chooses the moment of the heartbeats. Scenarios may still accept it."};
 inline constexpr DifferenceName kFlinkHighAvailability{
     "flink-high-availability",
     "The job survived the loss of its only coordinator. Accept this if your cluster has high availability enabled."};
@@ -60,7 +60,9 @@ inline constexpr DifferenceName kFlinkRetractions{
     "flink-retractions",
     "A stateful operator treated updates and deletes as inserts, and the scenario expects a number of results."};
 inline constexpr DifferenceName kFlinkRpcTimeout{
-    "flink-rpc-timeout", "Messages were lost or delayed. Flink's 10 s RPC timeout can restart the job."};
+    "flink-rpc-timeout",
+    "Messages were lost, or delayed by 5 s or more. Flink's data connections can resume later, and a timeout that is "
+    "not simulated can restart the job."};
 inline constexpr DifferenceName kFlinkSavepointRead{
     "flink-savepoint-read", "A rescaled task downloaded whole snapshots. Flink reads only its key groups."};
 inline constexpr DifferenceName kFlinkSavepointStop{
@@ -83,10 +85,11 @@ inline constexpr DifferenceName kFlinkTaskStart{
     "flink-task-start", "Restored tasks waited for the slowest restore. Flink starts each when it is ready."};
 inline constexpr DifferenceName kFlinkWorkerReplacement{
     "flink-worker-replacement",
-    "A restarted worker replaced its dead process at once. Accept this if yours have a fixed taskmanager.resource-id."};
-inline constexpr DifferenceName kFlinkWorkerShutdown{
-    "flink-worker-shutdown",
-    "A stopped worker went on for a `grace` of over a second. A TaskManager fails its tasks at SIGTERM."};
+    "A restarted worker replaced its dead process at once. Accept this if yours have a fixed taskmanager.resource-id; "
+    "the model then always does so."};
+inline constexpr DifferenceName kFlinkWorkerShutdown{"flink-worker-shutdown",
+                                                     "A worker of a Flink before 1.15 was stopped. Such a TaskManager "
+                                                     "exits at SIGTERM, and does not release its slots."};
 inline constexpr DifferenceName kKafkaExpiryCheck{
     "kafka-expiry-check", "A commit was refused less than 10 s after the transaction timeout. Kafka may accept it."};
 inline constexpr DifferenceName kKafkaFailover{

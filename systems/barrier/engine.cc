@@ -10,6 +10,7 @@
 #include "systems/barrier/checks/declared_services.h"
 #include "systems/barrier/checks/job_checks.h"
 #include "systems/barrier/checks/recovery_context.h"
+#include "systems/barrier/difference_names.h"
 #include "systems/barrier/trace/discovery_caveat.h"
 #include "systems/barrier/trace/event_text.h"
 #include "systems/barrier/trace/region_report.h"
@@ -27,6 +28,12 @@
 
 namespace wavetank::barrier {
 namespace {
+
+/// A scenario states a fixed taskmanager.resource-id through the difference that it would otherwise reach.
+bool has_fixed_worker_ids(const scenarios::Scenario& scenario) {
+  return std::ranges::count(scenario.ruled_out, kFlinkWorkerReplacement.name) != 0 ||
+         std::ranges::count(scenario.expect.accept, kFlinkWorkerReplacement.name) != 0;
+}
 
 using engine::EventKind;
 
@@ -47,7 +54,8 @@ class BarrierEngine final : public pipeline::StreamEngine {
   std::unique_ptr<Actor> boot(const NodePlace& node) override {
     pipeline::Deployment& job = deployment();
     const pipeline::WorkersSpec& workers = pipeline::machines_of(scenario()).workers;
-    if (node.role == "coordinator") return engine::barrier::make_coordinator(config_, job.layout, job.variants);
+    if (node.role == "coordinator")
+      return engine::barrier::make_coordinator(config_, job.layout, job.variants, has_fixed_worker_ids(scenario()));
     if (node.role == "worker")
       return engine::barrier::make_worker(workers.slots, config_, job.layout, job.lineage, &job.arrivals,
                                           {workers.memory, scenario().cluster.disk.bandwidth}, &input_topics_);

@@ -15,7 +15,6 @@ KEYED = """job:
 """
 LARGE_STATE = KEYED.replace("window: 2s", "running_aggregate: {aggregate: sum, entry_size: 1MB}")
 OLD_FLINK = "engine.profile=flink-1.12"
-OWN_ENGINE = "engine.profile=wavetank"
 
 
 def flink(job: str, *faults: str, duration: str = "40s") -> str:
@@ -75,17 +74,13 @@ class Workers(ModelCase):
 
     def test_worker_replacement(self):
         self.reaches("flink-worker-replacement", flink(KEYED, "at: 11s, kill: owner-of(sums/0), restart_after: 1s"),
-                     "expect.output_gap=25s", unless=OWN_ENGINE)
+                     "expect.output_gap=25s", "engine.slots.retained=false", unless="engine.slots.retained=true")
 
     def test_worker_shutdown(self):
-        self.reaches_gap("flink-worker-shutdown", 500,
-                         flink(KEYED, "at: 11s, stop: {nodes: workers, grace: 5s}, restart_after: 6s"),
+        text = flink(KEYED, "at: 11s, stop: {nodes: workers, grace: 5s}, restart_after: 6s")
+        self.reaches_gap("flink-worker-shutdown", 500, text, OLD_FLINK,
                          unless="faults=[{at: 11s, stop: workers, restart_after: 6s}]")
-
-    def test_heartbeat_phase(self):
-        self.reaches_gap("flink-heartbeat-phase", 500,
-                         flink(KEYED, "at: 19s, pause: workers, for: 55s", duration="90s"),
-                         unless="faults=[{at: 10500ms, pause: workers, for: 55s}]")
+        self.reaches_gap("flink-worker-shutdown", 500, text, "flink_version=1.14.6", unless="flink_version=1.15.0")
 
     def test_region_deployment(self):
         self.reaches("flink-region-deployment",
@@ -109,12 +104,26 @@ class Timeouts(ModelCase):
                      "engine.restart.strategy=none", unless="engine.failover.lease=30s")
 
     def test_rpc_timeout(self):
-        self.reaches("flink-rpc-timeout", flink(COPY, "at: 10s, clog: worker-1 -> coordinator-1, for: 15s"),
+        self.reaches("flink-rpc-timeout", flink(COPY, "at: 10s, clog: worker-1 -> coordinator-1, for: 5s"),
                      "engine.restart.strategy=none", unless="faults=[]")
 
     def test_a_restart_that_would_duplicate_results(self):
-        self.reaches("flink-rpc-timeout", flink(COPY, "at: 10s, partition: worker-1, for: 5s"),
+        self.reaches("flink-rpc-timeout", flink(COPY, "at: 10s, drop: {link: worker-1, share: 50%}, for: 5s"),
                      "job.sinks.out.mode=plain", "expect.guarantee=exactly_once", unless="expect.guarantee=auto")
+
+    def test_a_limit_within_reach_of_the_backoff_of_a_data_connection(self):
+        self.reaches_gap("flink-rpc-timeout", 500, flink(KEYED, "at: 10s, partition: worker-1, for: 20s"),
+                         unless="faults=[]")
+
+    def test_a_partition_that_holds_up_a_deployment(self):
+        cut = "id: cut, on: {event: job.deploying, nth: 2}, partition: workers, for: 12s"
+        text = flink(KEYED, "at: 10s, stop: worker-1, restart_after: 1s", cut, duration="60s")
+        self.reaches("flink-rpc-timeout", text, "engine.restart={strategy: fixed, attempts: 1}",
+                     unless="faults.cut.for=1s")
+
+    def test_a_partition_of_a_job_manager_with_a_lease(self):
+        self.reaches("flink-rpc-timeout", flink(COPY, "at: 10s, partition: coordinator-1, for: 20s"),
+                     "engine.restart.strategy=none", unless="flink_high_availability=disabled")
 
     def test_storage_retries(self):
         self.reaches("flink-storage-retries", flink(COPY, "at: 10s, kill: store-1, restart_after: 5s"),

@@ -9,7 +9,8 @@ namespace wavetank::engine {
 namespace {
 
 std::string words(AbortReason reason) {
-  static constexpr const char* kWords[] = {"expired", "declined", "store-failed", "job-restarted", "subsumed"};
+  static constexpr const char* kWords[] = {"expired",       "declined", "store-failed",
+                                           "job-restarted", "subsumed", "trigger-timed-out"};
   return kWords[static_cast<int>(reason)];
 }
 

@@ -46,7 +46,8 @@ struct WorkerAccepted {
 struct Heartbeat {
   static constexpr std::string_view kName = "heartbeat";
   Incarnation worker;
-  uint64_t number = 0;  ///< from 1, in its process: a copy that comes late is no sign of life
+  uint64_t number = 0;            ///< from 1, in its process: a copy that comes late is no sign of life
+  Trailing<bool> requested = {};  ///< under the Flink profiles, only a requested heartbeat is a sign of life
 };
 struct HeartbeatReply {
   static constexpr std::string_view kName = "heartbeat.reply";
@@ -203,7 +204,7 @@ BOOST_DESCRIBE_STRUCT(JobAccepted, (), (epoch))
 BOOST_DESCRIBE_STRUCT(NotCoordinating, (), (rather))
 BOOST_DESCRIBE_STRUCT(RegisterWorker, (), (worker, epoch, slots))
 BOOST_DESCRIBE_STRUCT(WorkerAccepted, (), (worker, epoch))
-BOOST_DESCRIBE_STRUCT(Heartbeat, (), (worker, number))
+BOOST_DESCRIBE_STRUCT(Heartbeat, (), (worker, number, requested))
 BOOST_DESCRIBE_STRUCT(HeartbeatReply, (), (worker, epoch, known, number))
 BOOST_DESCRIBE_STRUCT(RestoredProducer, (), (subtask, partition, pending, covered, task))
 BOOST_DESCRIBE_STRUCT(Rescaled, (), (task_offset, redistributed, producers))

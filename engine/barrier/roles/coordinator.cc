@@ -30,6 +30,11 @@ bool vouches_for_output(const Message& message) {
          message.type == type_of<AcknowledgeCheckpoint>;
 }
 
+/// Flink's heartbeats begin when its JobMaster starts, so a fault can meet any moment of their interval.
+Duration until_first_heartbeat(const HeartbeatConfig& heartbeat, const Random& random) {
+  return Duration{static_cast<int64_t>(random.child("heartbeat").below(static_cast<uint64_t>(heartbeat.interval.ns)))};
+}
+
 Roster empty_roster(const HeartbeatConfig& heartbeat) {
   if (heartbeat.rpc_failures >= kHeartbeatTimeoutOnly) return Roster(heartbeat.timeout, heartbeat.timeout);
   return Roster(heartbeat.timeout, heartbeat.interval * static_cast<int64_t>(heartbeat.rpc_failures));
@@ -80,6 +85,8 @@ void Coordinator::lead() {
   if (newest_checkpoint() > handed_over_behind_) handed_over_ = 0;
   sweeps_.clear();
   for (size_t i = 0; i < directory_.layout().stores.size(); ++i) sweeps_.emplace_back(*catalogue_, config_.request);
+  if (config_.models_flink())
+    connections_.emplace(config_, epoch_, env_->now() + until_first_heartbeat(config_.heartbeat, env_->random()));
   report(events::CoordinatorStarted{epoch_});
   // Whoever led before may have died before it said so.
   for (const uint64_t checkpoint : state.checkpoints.dropped)
@@ -107,6 +114,7 @@ void Coordinator::step_down() {
   submitting_ = finishing_ = restore_waits_ = start_waits_ = false;
   roster_ = empty_roster(config_.heartbeat);
   deferred_.clear();
+  connections_.reset();
   regions_.reset();
   rescaling_.reset();
   execution_.reset();
@@ -194,6 +202,7 @@ void Coordinator::tick() {
   if (!leading_) return;
   const Time now = env_->now();
   for (const NodeId node : roster_.silent(now)) worker_lost(roster_.give_up(node), LostReason::kSilent);
+  if (connections_) tick_connections();
   if (regions_) tick_regions();
   steer_rescaling();
   if (!watch_reach() && execution_) act(execution_->tick(now));
@@ -253,6 +262,7 @@ void Coordinator::arm() {
   Time next = next_tick_;
   next = std::min(next, std::max(journal_->next_wake(), env_->now()));
   if (checkpoints_) next = std::min(next, std::max(checkpoints_->next_wake(), env_->now() + 1_ms));
+  if (connections_) next = std::min(next, std::max(connections_->next_heartbeat(), env_->now()));
   env_->arm(kTick, next);
 }
 
@@ -295,7 +305,7 @@ void Coordinator::receive(Address from, Message message) {
   env_->spend(config_.costs.per_message);
   bool taken = false;
   hear(journal_->receive(from, message, taken));
-  if (taken) return arm();
+  if (taken || dispatch_rpc(from, message)) return arm();
   if (!leading_) {
     if (const NodeId leader = journal_->leader(); leader != kNoNode)
       env_->send(from, make_message(NotCoordinating{leader}));
@@ -332,12 +342,17 @@ bool Coordinator::dispatch_worker(Address from, const Message& message) {
       return true;
     case type_of<Heartbeat>:
       if (const auto heartbeat = decode<Heartbeat>(message.head)) {
-        const bool known = roster_.heartbeat(from.node, heartbeat->worker, heartbeat->number, env_->now());
+        const bool known = counts_heartbeat(from.node, *heartbeat);
         if (!known && takes_over())
           ask_again(from.node, heartbeat->worker);
         else
           env_->send(from, make_message(HeartbeatReply{heartbeat->worker, epoch_, known, heartbeat->number}));
       }
+      return true;
+    case type_of<WorkerLeaves>:
+      // A JobManager that is shutting down too suspends the job, and spends no restart attempt.
+      if (const auto leaves = decode<WorkerLeaves>(message.head); leaves && !terminating_)
+        worker_lost(roster_.died(from.node, leaves->worker.process), LostReason::kProcessDied);
       return true;
     case type_of<AttemptCancelled>:
       if (const auto answer = decode<AttemptCancelled>(message.head); answer && execution_)
@@ -376,9 +391,47 @@ bool Coordinator::dispatch_task(Address from, const Message& message) {
   }
 }
 
+// Flink's RPCs.
+
+bool Coordinator::dispatch_rpc(Address from, const Message& message) {
+  if (message.type == type_of<RpcRequest>) {
+    if (const auto request = decode<RpcRequest>(message.head))
+      env_->send(from, make_message(RpcResponse{request->sent, env_->incarnation()}));
+    return true;
+  }
+  if (message.type != type_of<RpcResponse>) return false;
+  if (const auto response = decode<RpcResponse>(message.head); response && connections_) {
+    connections_->respond(from.node, *response, env_->now());
+    send_requests();
+  }
+  return true;
+}
+
+void Coordinator::tick_connections() {
+  const WorkerConnections::Expired expired = connections_->tick(env_->now());
+  send_requests();
+  for (const NodeId node : expired.workers) worker_lost(roster_.give_up(node), LostReason::kSilent);
+  for (const uint64_t checkpoint : expired.checkpoints)
+    if (checkpoints_) act(checkpoints_->skip(checkpoint, env_->now(), AbortReason::kTriggerTimedOut));
+}
+
+void Coordinator::send_requests() {
+  for (const auto& [node, request] : connections_->take_requests())
+    env_->send({node, kRoleActor}, make_message(request));
+}
+
 // Workers.
 
+/// Returns whether the worker is known.
+bool Coordinator::counts_heartbeat(NodeId node, const Heartbeat& heartbeat) {
+  if (!connections_ || heartbeat.requested.value)
+    return roster_.heartbeat(node, heartbeat.worker, heartbeat.number, env_->now());
+  const LiveWorker* const counted = roster_.find(node);
+  return counted != nullptr && counted->incarnation == heartbeat.worker;
+}
+
 void Coordinator::worker_arrived(NodeId node, const RegisterWorker& registration) {
+  if (connections_ && connections_->stalled(node, registration.worker.process)) return;  // no reply would get through
   if (defers_registration(node, registration)) return;
   const LiveWorker* counted = roster_.find(node);
   const std::optional<LiveWorker> earlier = counted == nullptr ? std::nullopt : std::optional(*counted);
@@ -391,23 +444,26 @@ void Coordinator::worker_arrived(NodeId node, const RegisterWorker& registration
   if (arrival == Roster::Arrival::kOld)
     return env_->send({node, kRoleActor}, make_message(HeartbeatReply{registration.worker, epoch_, false}));
   if (arrival == Roster::Arrival::kReplaces) worker_lost(earlier, LostReason::kRegisteredAnew);
+  if (connections_) connections_->open(node, registration.worker.process);
   if (arrival != Roster::Arrival::kKnown)
     report(events::WorkerRegistered{node, registration.slots, registration.worker.process,
                                     registration.worker.registration});
   env_->send({node, kRoleActor}, make_message(WorkerAccepted{registration.worker, epoch_}));
 }
 
-/// Where only the heartbeat timeout reveals a death, as in Flink 1.12, the job keeps a dead process's slots until then,
-/// even if the worker has restarted. The roster has one entry per node, so the new process is registered at that
+/// A new TaskManager has another id, so the job keeps the dead process's slots until heartbeats reveal its death. Flink
+/// 1.12 does that even with a fixed id. The roster has one entry per node, so the new process is registered at that
 /// moment.
 bool Coordinator::defers_registration(NodeId node, const RegisterWorker& registration) {
   const LiveWorker* const counted = roster_.find(node);
   if (counted == nullptr || counted->incarnation.process >= registration.worker.process) return false;
-  if (config_.heartbeat.rpc_failures < kHeartbeatTimeoutOnly || !execution_ || !execution_->holds_slot_on(*counted))
-    return false;
+  const bool timeout_only = config_.heartbeat.rpc_failures >= kHeartbeatTimeoutOnly;
+  const bool another_id = config_.models_flink() && !options_.fixed_worker_ids && config_.heartbeat.rpc_failures > 0;
+  if (!(timeout_only || another_id) || !execution_ || !execution_->holds_slot_on(*counted)) return false;
   if (registration.epoch != epoch_) return false;
   deferred_[node] = registration;
-  if (roster_.unreachable(node, counted->incarnation.process)) act(execution_->worker_unreachable(node, env_->now()));
+  if (timeout_only && roster_.unreachable(node, counted->incarnation.process))
+    act(execution_->worker_unreachable(node, env_->now()));
   return true;
 }
 
@@ -436,6 +492,7 @@ void Coordinator::worker_lost(const std::optional<LiveWorker>& worker, LostReaso
 }
 
 void Coordinator::unreachable(NodeId peer, uint32_t incarnation) {
+  if (connections_) connections_->close(peer, incarnation);
   hear(journal_->tick());  // after a long pause another may lead
   if (!leading_) return arm();
   if (config_.heartbeat.rpc_failures == 0)

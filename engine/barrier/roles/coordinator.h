@@ -12,6 +12,7 @@
 #include "engine/barrier/control/rescaling.h"
 #include "engine/barrier/control/restoration.h"
 #include "engine/barrier/control/roster.h"
+#include "engine/barrier/control/worker_connections.h"
 #include "engine/barrier/roles/journal.h"
 #include "engine/barrier/store/catalogue.h"
 #include "engine/barrier/store/copies.h"
@@ -28,6 +29,7 @@ struct CoordinatorOptions {
   EngineConfig config;
   Layout layout;
   std::vector<PlanVariant> variants = {};  ///< empty unless the job can rescale
+  bool fixed_worker_ids = false;  ///< Flink's taskmanager.resource-id: a new process replaces the old one at once
 };
 
 /// Who is there decides the roster, what runs the execution, what is taken the checkpoints, what is kept the catalogue.
@@ -42,6 +44,7 @@ class Coordinator final : public Actor {
   void wake(TimerId timer) override;
   void completed(DiskOperation operation, Result<Bytes> outcome) override;
   void unreachable(NodeId peer, uint32_t incarnation) override;
+  void terminating() override { terminating_ = true; }
   std::string inspect() const override;
 
  private:
@@ -81,6 +84,11 @@ class Coordinator final : public Actor {
   void ask_again(NodeId node, Incarnation worker);
   void worker_goes_on(NodeId node, const WorkerGoesOn& said);
   void worker_lost(const std::optional<LiveWorker>& worker, LostReason reason);
+  bool counts_heartbeat(NodeId node, const Heartbeat& heartbeat);
+  bool dispatch_rpc(Address from, const Message& message);
+  void tick_connections();
+  void send_requests();
+  bool stalled(NodeId node) const { return connections_ && connections_->stalled(node); }
 
   // Attempts (coordinator_attempt.cc).
   void begin_execution();
@@ -136,6 +144,7 @@ class Coordinator final : public Actor {
   void act(const Checkpoints::Actions& actions);
   bool may_order_commits();
   void trigger(uint64_t checkpoint);
+  void call_sources(uint64_t checkpoint);
   void store(const Manifest& manifest);
   void completed_durably(const CheckpointPointer& pointer);
   void aborted(const Checkpoints::Aborted& aborted);
@@ -180,6 +189,7 @@ class Coordinator final : public Actor {
   std::unique_ptr<Journal> journal_;
   Env* env_ = nullptr;
   bool leading_ = false;
+  bool terminating_ = false;
   uint32_t epoch_ = 0;
   Time next_tick_;
   Time next_repeat_;
@@ -200,10 +210,11 @@ class Coordinator final : public Actor {
   uint32_t task_offset_ = 0;            ///< as in PlanVariant
   std::optional<Rescaling> rescaling_;  ///< if the job that is to run can rescale
   Roster roster_;
-  std::map<NodeId, RegisterWorker> deferred_;  ///< new processes whose predecessors have not been declared dead yet
-  std::optional<Execution> execution_;         ///< of the job that is to run
-  std::optional<RegionRestarts> regions_;      ///< while some regions of it are down
-  std::optional<Checkpoints> checkpoints_;     ///< of the attempt that runs
+  std::optional<WorkerConnections> connections_;  ///< while it leads, under the Flink profiles
+  std::map<NodeId, RegisterWorker> deferred_;     ///< new processes whose predecessors have not been declared dead yet
+  std::optional<Execution> execution_;            ///< of the job that is to run
+  std::optional<RegionRestarts> regions_;         ///< while some regions of it are down
+  std::optional<Checkpoints> checkpoints_;        ///< of the attempt that runs
   std::optional<Catalogue> catalogue_;
   std::vector<Sweep> sweeps_;  ///< of each store
   std::optional<Storing> storing_;

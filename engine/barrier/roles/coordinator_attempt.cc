@@ -142,6 +142,7 @@ void Coordinator::restore() {
 void Coordinator::deploy() { act(execution_->deploy(env_->now())); }
 
 void Coordinator::deploy(const Execution::Deploy& order) {
+  if (stalled(order.node)) return;  // the order is repeated
   DeployTask deployment = deployment_of(journal_->state().job, plan_, order.task);
   deployment.worker = order.worker;
   deployment.epoch = epoch_;

@@ -1,5 +1,6 @@
 // The coordinator's checkpoints: what their cores decide, carried out; and its dealings with the snapshot store.
 #include <algorithm>
+#include <set>
 
 #include "engine/barrier/control/deployment.h"
 #include "engine/barrier/roles/coordinator.h"
@@ -25,6 +26,7 @@ void Coordinator::act(const Checkpoints::Actions& actions) {
     } else if (const auto* begin = std::get_if<Checkpoints::Trigger>(&action)) {
       report(events::CheckpointTriggered{static_cast<int64_t>(begin->checkpoint)});
       trigger(begin->checkpoint);
+      if (connections_) call_sources(begin->checkpoint);
     } else if (const auto* manifest = std::get_if<Checkpoints::Store>(&action)) {
       store(manifest->manifest);
     } else if (const auto* complete = std::get_if<Checkpoints::Notify>(&action)) {
@@ -91,7 +93,17 @@ bool Coordinator::dispatch_checkpoint(const Message& message) {
 /// To the tasks with sources that have not acknowledged; the others learn of it by barriers.
 void Coordinator::trigger(uint64_t checkpoint) {
   for (const uint32_t task : tasks_with_sources(journal_->state().job, plan_))
-    if (checkpoints_->awaits(checkpoint, task)) tell_task(task, TriggerCheckpoint{attempt(), checkpoint});
+    if (checkpoints_->awaits(checkpoint, task) && !stalled(execution_->address(task).node))
+      tell_task(task, TriggerCheckpoint{attempt(), checkpoint});
+}
+
+/// In Flink a trigger is a call, which can time out.
+void Coordinator::call_sources(uint64_t checkpoint) {
+  std::set<NodeId> nodes;
+  for (const uint32_t task : tasks_with_sources(journal_->state().job, plan_))
+    nodes.insert(execution_->address(task).node);
+  for (const NodeId node : nodes) connections_->trigger(checkpoint, node, env_->now());
+  send_requests();
 }
 
 void Coordinator::store(const Manifest& manifest) {

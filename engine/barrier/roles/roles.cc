@@ -58,12 +58,12 @@ void Console::receive(Address from, Message message) {
 }  // namespace
 
 std::unique_ptr<Actor> make_coordinator(const EngineConfig& config, const Layout& layout,
-                                        std::vector<PlanVariant> variants) {
+                                        std::vector<PlanVariant> variants, bool fixed_worker_ids) {
   std::unique_ptr<Journal> journal;
   if (!layout.coordinators.empty())
     journal = std::make_unique<ReplicatedJournal>(layout.coordinators, config.consensus);
-  return behind_checksums(
-      std::make_unique<Coordinator>(CoordinatorOptions{config, layout, std::move(variants)}, std::move(journal)));
+  return behind_checksums(std::make_unique<Coordinator>(
+      CoordinatorOptions{config, layout, std::move(variants), fixed_worker_ids}, std::move(journal)));
 }
 
 std::unique_ptr<Actor> make_worker(uint32_t slots, const EngineConfig& config, const Layout& layout, Lineage* lineage,

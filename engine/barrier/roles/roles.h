@@ -18,7 +18,7 @@ namespace wavetank::engine::barrier {
 
 /// `variants` are the plans of a job that can rescale.
 std::unique_ptr<Actor> make_coordinator(const EngineConfig& config, const Layout& layout,
-                                        std::vector<PlanVariant> variants = {});
+                                        std::vector<PlanVariant> variants = {}, bool fixed_worker_ids = false);
 /// `config` outlives the worker. `lineage`, if given, is told of suspect records by the worker's tasks; it outlives the
 /// worker, as `input_topics` does.
 std::unique_ptr<Actor> make_worker(uint32_t slots, const EngineConfig& config, const Layout& layout,

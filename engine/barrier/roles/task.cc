@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "engine/barrier/control/rescale_messages.h"
+#include "engine/barrier/control/rpc_messages.h"
 #include "engine/barrier/roles/restored_sink.h"
 #include "engine/kafka/client/settings.h"
 #include "engine/operators/log_sink.h"
@@ -338,6 +339,9 @@ bool Task::dispatch(Address from, const Message& message) {
       return needs_flush_ = true;
     case type_of<ConnectionCut>:
       if (const auto cut = decode<ConnectionCut>(message.head)) disconnected(cut->peer);
+      return false;
+    case type_of<RpcTimedOut>:
+      fail(FailureReason::kConnection);
       return false;
     case type_of<NotLeading>:
       if (!follow_redirection(directory_, env(), from, message)) return false;

@@ -7,6 +7,7 @@
 #include "engine/barrier/channel/unaligned_messages.h"
 #include "engine/barrier/control/messages.h"
 #include "engine/barrier/control/rescale_messages.h"
+#include "engine/barrier/control/rpc_messages.h"
 #include "engine/barrier/store/transfer.h"
 #include "engine/checkpoint/concurrent_messages.h"
 #include "engine/checkpoint/messages.h"
@@ -25,8 +26,8 @@ constexpr auto kControl =
 constexpr auto kCheckpointMessages =
     names_of<TriggerCheckpoint, AcknowledgeCheckpoint, DeclineCheckpoint, NotifyComplete, ConfirmComplete,
              NotifyAborted, ConfirmAborted, NotifyOldest>();
-constexpr auto kWithinWorker =
-    names_of<UploadSnapshot, SnapshotUploaded, AbandonUpload, AbandonOlderUploads, CoordinatorMoved, ConnectionCut>();
+constexpr auto kWithinWorker = names_of<UploadSnapshot, SnapshotUploaded, AbandonUpload, AbandonOlderUploads,
+                                        CoordinatorMoved, ConnectionCut, RpcTimedOut>();
 constexpr auto kStoreMessages =
     names_of<PutRequest, PutReply, GetRequest, GetReply, DeleteRequest, DeleteReply, ListRequest, ListReply>();
 
@@ -48,6 +49,7 @@ std::vector<std::string_view> message_names() {
   append(names, kConsensusMessages);
   append(names, names_of<LookupRequest, LookupReply>());
   append(names, names_of<RequestRescale, RescaleStatus, StopTask, TaskStopped>());
+  append(names, names_of<RpcRequest, RpcResponse, WorkerLeaves>());
   return names;
 }
 

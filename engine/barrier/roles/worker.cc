@@ -68,7 +68,32 @@ void Worker::show_life() {
     say_register();
 }
 
+void Worker::answer(NodeId coordinator, const RpcRequest& request) {
+  env_->send({coordinator, kRoleActor}, make_message(RpcResponse{request.sent, incarnation_.process}));
+  if (registered_ && request.heartbeat_epoch == epoch_)
+    env_->send({coordinator, kRoleActor}, make_message(Heartbeat{incarnation_, ++heartbeats_, {true}}));
+}
+
+void Worker::follow_source_calls(bool send) {
+  if (send) env_->send(directory_.coordinator(), make_message(RpcRequest{env_->now()}));
+  for (const uint32_t task : source_calls_.take_expired(env_->now()))
+    env_->send({env_->self().node, tasks_.at(task)}, make_message(RpcTimedOut{task}));
+  if (const Time next = source_calls_.next_wake(); next == Time::never())
+    env_->disarm(kSourceCalls);
+  else
+    env_->arm(kSourceCalls, std::max(next, env_->now()));
+}
+
+/// A TaskManager does not use its grace period: it fails its tasks and disconnects, which releases its slots.
+void Worker::terminating() {
+  if (options_.config.profile != "flink-2" || std::exchange(has_left_, true)) return;
+  end_tasks();
+  env_->send(directory_.coordinator(), make_message(WorkerLeaves{incarnation_}));
+}
+
 void Worker::wake(TimerId timer) {
+  if (has_left_) return;
+  if (timer == kSourceCalls) return follow_source_calls(source_calls_.retransmit(env_->now()));
   if (timer == kBundles) return send_bundles();
   if (timer == kUpload) return upload();
   if (timer == kLoad) return load_snapshots();
@@ -89,6 +114,7 @@ void Worker::beat() {
 }
 
 void Worker::receive(Address from, Message message) {
+  if (has_left_) return;
   env_->spend(options_.config.costs.per_message);
   switch (message.type) {
     case type_of<Bundle>:
@@ -121,6 +147,13 @@ void Worker::receive(Address from, Message message) {
         cancel(*order);
         env_->send(from, make_message(AttemptCancelled{order->attempt, order->tasks}));
       }
+      break;
+    case type_of<RpcRequest>:
+      if (const auto request = decode<RpcRequest>(message.head)) answer(from.node, *request);
+      break;
+    case type_of<RpcResponse>:
+      if (const auto response = decode<RpcResponse>(message.head))
+        follow_source_calls(source_calls_.respond(response->sent, env_->now()));
       break;
     case type_of<ReadStateBlock>:
       if (memory_) memory_->read_block(*env_, from);
@@ -210,6 +243,8 @@ bool Worker::deploy(NodeId coordinator, const DeployTask& deployment) {
   task->share(warmup_, memory_);
   if (local_) task->use_local_state(local_);
   task->set_input_topics(options_.input_topics);
+  if (options_.config.rpc_timeout > 0_s && deployment.vertices.front().kind == VertexKind::kSource)
+    sources_.insert(deployment.task);
   snapshots_.stop_loading();
   for (const SnapshotHandle& snapshot : deployment.restore) task->add_local_snapshot(snapshots_.find(snapshot));
   tasks_[deployment.task] = env_->spawn(std::move(task));
@@ -241,6 +276,8 @@ void Worker::end_task(uint32_t task) {
   tasks_.erase(found);
   region_attempts_.erase(task);
   uploads_.erase(task);
+  sources_.erase(task);
+  source_calls_.forget(task);
 }
 
 uint32_t Worker::attempt_of(uint32_t task) const {
@@ -259,6 +296,7 @@ void Worker::begin_upload(Address task, const Message& message) {
   if (!order || !is_of(order->task, task)) return;
   const uint64_t checkpoint = checkpoint_of_object(order->object);
   abandon_uploads(order->task, checkpoint - std::min<uint64_t>(checkpoint, options_.config.checkpoint.max_concurrent));
+  if (sources_.contains(order->task)) follow_source_calls(source_calls_.call(order->task, env_->now()));
   if (options_.config.standby_workers != 0) snapshots_.uploaded(order->object, message.body);
   if (local_) local_->store(order->task, order->object, message.body);
   const size_t stores = directory_.layout().stores.size();

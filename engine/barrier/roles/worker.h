@@ -5,10 +5,13 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 
 #include "engine/barrier/channel/connections.h"
 #include "engine/barrier/control/messages.h"
+#include "engine/barrier/control/rpc_messages.h"
 #include "engine/barrier/control/snapshot_cache.h"
+#include "engine/barrier/control/source_calls.h"
 #include "engine/barrier/roles/background_work.h"
 #include "engine/barrier/roles/local_state.h"
 #include "engine/barrier/roles/state_memory.h"
@@ -45,10 +48,11 @@ class Worker final : public Actor {
   void wake(TimerId timer) override;
   void completed(DiskOperation operation, Result<Bytes> outcome) override;
   void disconnected(NodeId peer) override;
+  void terminating() override;
   std::string inspect() const override;
 
  private:
-  enum Timer : TimerId { kHeartbeat, kUpload, kJoin, kBundles, kRegister, kLoad };
+  enum Timer : TimerId { kHeartbeat, kUpload, kJoin, kBundles, kRegister, kLoad, kSourceCalls };
   struct Uploading {
     Copies copies;
     BackgroundWork serialising;
@@ -62,6 +66,8 @@ class Worker final : public Actor {
   void beat();
   void send_heartbeat();
   void show_life();
+  void answer(NodeId coordinator, const RpcRequest& request);
+  void follow_source_calls(bool send);
   bool deploy(NodeId coordinator, const DeployTask& deployment);
   void cancel(const CancelAttempt& cancel);
   void end_tasks();
@@ -82,6 +88,7 @@ class Worker final : public Actor {
   Env* env_ = nullptr;
   Incarnation incarnation_;
   bool registered_ = false;
+  bool has_left_ = false;                   ///< after SIGTERM: the process counts as gone
   uint32_t epoch_ = 0;                      ///< the newest coordinator heard of: older ones are not obeyed
   Time heard_;                              ///< last word of the coordinator
   uint64_t heartbeats_ = 0;                 ///< sent
@@ -100,6 +107,8 @@ class Worker final : public Actor {
   std::shared_ptr<Warmup> warmup_;       ///< null in a process that ran the job's first attempt
   std::shared_ptr<StateMemory> memory_;  ///< null if memory is unlimited
   std::shared_ptr<LocalState> local_;    ///< null without local recovery
+  std::set<uint32_t> sources_;           ///< tasks; empty without an RPC timeout
+  SourceCalls source_calls_{options_.config.rpc_timeout};
   std::vector<StoreMessage> store_out_;
   uint64_t held_back_reported_ = 0;
   std::optional<Connections> connections_;  ///< from start() on

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "engine/barrier/control/region_events.h"
+#include "engine/barrier/control/rpc_connection.h"
 #include "engine/events/events.h"
 #include "faults/judge.h"
 #include "faults/kinds/echo.h"
@@ -180,7 +181,18 @@ class ServiceDeclaration {
     for (const faults::LedgerEntry& fault : ledger_)
       if (fault.kind == "second_instance" && fault.touched > 0 && config_.startup.process > 0_s)
         pool.outages.push_back({fault.start, fault.start + config_.startup.process + detection()});
+    if (config_.models_flink()) add_flink_outages(pool.outages);
     return pool;
+  }
+
+  /// Flink's connections stay stalled after packets were lost, and its workers leave as soon as they get SIGTERM.
+  void add_flink_outages(std::vector<Interval>& outages) const {
+    for (const faults::LedgerEntry& fault : ledger_) {
+      if (fault.touched == 0) continue;
+      if (fault.kind == "stop") outages.push_back({fault.start, fault.first_effect});
+      if (fault.ended && (fault.kind == "partition" || fault.kind == "drop" || fault.kind == "corrupt"))
+        outages.push_back({fault.end, fault.end + engine::barrier::longest_stall_after(fault.end - fault.start)});
+    }
   }
 
   void add_workers() { services_.push_back(worker_pool(service::kWorkers)); }

@@ -117,6 +117,7 @@ class CheckpointLiveness final : public Invariant {
       case EventKind::kCheckpointAborted:
         if (const auto aborted = engine::read<engine::events::CheckpointAborted>(event);
             aborted.reason != static_cast<int64_t>(engine::AbortReason::kJobRestarted) &&
+            aborted.reason != static_cast<int64_t>(engine::AbortReason::kTriggerTimedOut) &&
             aborted.reason != static_cast<int64_t>(engine::AbortReason::kSubsumed))
           failed_in_a_row_.emplace_back(triggered_by(aborted.checkpoint), event.at);
         break;

@@ -90,6 +90,7 @@ bool of_unused_feature(std::string_view name, const scenarios::Scenario& scenari
     return pipeline::pipeline_of(scenario).rescale.empty() && !pipeline::engine_of(scenario).scheduler.adapts();
   if (name.starts_with("rescale.") || name.starts_with("savepoint."))
     return pipeline::pipeline_of(scenario).rescale.empty();
+  if (name.starts_with("rpc.")) return !pipeline::engine_of(scenario).models_flink();
   if (name.starts_with("lookup.")) return !job_has(engine::is_lookup);
   if (name.starts_with("record.")) return !job_has(engine::is_fallible);
   if (name.starts_with("table.")) return !job_has(engine::uses_database);

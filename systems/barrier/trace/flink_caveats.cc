@@ -2,11 +2,9 @@
 #include "systems/barrier/trace/flink_caveats.h"
 
 #include <algorithm>
-#include <array>
 #include <map>
 #include <optional>
 #include <set>
-#include <string_view>
 #include <utility>
 
 #include "engine/barrier/control/region_events.h"
@@ -15,6 +13,7 @@
 #include "engine/operators/log_source.h"
 #include "systems/barrier/difference_names.h"
 #include "systems/barrier/text/lints.h"
+#include "systems/barrier/trace/flink_network.h"
 #include "systems/barrier/trace/slot_waits.h"
 #include "systems/pipeline/caveats.h"
 #include "systems/pipeline/guarantee.h"
@@ -25,8 +24,6 @@ namespace {
 /// Kafka's defaults for transaction.max.timeout.ms and transaction.abort.timed.out.transaction.cleanup.interval.ms.
 constexpr Duration kBrokerMaxTransactionTimeout = 900_s;
 constexpr Duration kBrokerExpiryCheckInterval = 10_s;
-/// Flink's default for pekko.ask.timeout.
-constexpr Duration kRpcTimeout = 10_s;
 /// Kafka's defaults for broker.session.timeout.ms and a client's request.timeout.ms, added up.
 constexpr Duration kLongestBrokerFailover = 39_s;
 /// The default of max.block.ms, less the time that a returning broker needs to lead again.
@@ -47,7 +44,6 @@ struct Exposure {
   bool early_slot_wait = false;   ///< during a standalone cluster's start-up time
   bool trimmed = false;           ///< retention deleted records
   bool broker_failed = false;
-  std::optional<Duration> messages_disturbed;  ///< the length of the longest such fault
   bool store_unreachable = false;
   bool lease_outlasted = false;  ///< a coordinator was paused for longer than its lease
 
@@ -153,20 +149,6 @@ bool paused_beyond(Duration lease, const FinishedRun& run) {
   return false;
 }
 
-/// Whether a `delay` fault that took effect can hold up a request and its response for Flink's RPC timeout.
-bool delayed_beyond_rpc_timeout(const scenarios::Scenario& scenario, const FinishedRun& run) {
-  constexpr uint64_t kP99 = UINT64_MAX / 100 * 99;
-  if (std::ranges::none_of(run.ledger, [](const auto& fault) { return fault.kind == "delay" && fault.touched > 0; }))
-    return false;
-  for (const faults::Fault& fault : scenario.faults.faults)
-    for (const Setting& argument : fault.arguments) {
-      if (fault.kind != "delay" || argument.key != "add" || argument.values.empty()) continue;
-      const Result<Distribution> delay = Distribution::parse(argument.values.front());
-      if (delay && 2 * delay->quantile(kP99) >= kRpcTimeout) return true;
-    }
-  return false;
-}
-
 size_t most_brokers_without_power(const FinishedRun& run) {
   std::set<NodeId> off;
   size_t most = 0;
@@ -217,17 +199,6 @@ bool refuses_offset_reset(const scenarios::Scenario& scenario) {
   });
 }
 
-/// Such a fault silences a connection to a broker, as it would under Flink, and nothing is retransmitted.
-bool drops_only_kafka_messages(const scenarios::Scenario& scenario) {
-  const auto is_of_log = [](const std::string& type) { return type.starts_with("log."); };
-  return pipeline::machines_of(scenario).replicates_as_kafka() &&
-         std::ranges::all_of(scenario.faults.faults, [&](const faults::Fault& fault) {
-           const auto types = std::ranges::find(fault.arguments, "type", &Setting::key);
-           return fault.kind != "drop" || (types != fault.arguments.end() && !types->values.empty() &&
-                                           std::ranges::all_of(types->values, is_of_log));
-         });
-}
-
 Exposure exposure_of(const scenarios::Scenario& scenario, const FinishedRun& run) {
   const engine::EngineConfig& config = pipeline::engine_of(scenario);
   ExposureScan scan(config, run.plan);
@@ -246,13 +217,6 @@ Exposure exposure_of(const scenarios::Scenario& scenario, const FinishedRun& run
     return run.node_names.at(mark.node).starts_with("store") && (mark.state != NodeState::kUp || mark.partitions > 0);
   });
   exposure.lease_outlasted = !config.failover.takeover && paused_beyond(config.failover.lease, run);
-  static constexpr std::array<std::string_view, 7> kDatagramFaults{"partition", "clog",    "drop", "duplicate",
-                                                                   "reorder",   "corrupt", "echo"};
-  for (const faults::LedgerEntry& fault : run.ledger)
-    if (fault.touched > 0 && std::ranges::count(kDatagramFaults, fault.kind) != 0 &&
-        (fault.kind != "drop" || !drops_only_kafka_messages(scenario)))
-      exposure.messages_disturbed =
-          std::max(exposure.messages_disturbed.value_or(0_s), fault.ended ? fault.end - fault.start : 0_s);
   return exposure;
 }
 
@@ -318,6 +282,25 @@ class FlinkCaveats {
                           0_s);
   }
 
+  void add_network() {
+    const NetworkExposure network = network_exposure(scenario_, run_);
+    if (network.slow_rpcs)
+      add_missing_restart(kFlinkRpcTimeout,
+                          "Messages were delayed by 5 s or more. Flink fails any RPC whose round trip takes longer "
+                          "than 10 s, also that of a deployment, so it may restart more often than this run did.",
+                          kAskTimeout);
+    if (network.may_restart)
+      add_missing_restart(kFlinkRpcTimeout,
+                          "Messages were lost or altered, and the engine retransmitted them. Under Flink that can "
+                          "outlast a timeout which is not simulated, so Flink may restart where this run did not.",
+                          *network.may_restart);
+    if (network.late_resumption > 0_s)
+      add_timing(kFlinkRpcTimeout,
+                 "Tasks resumed soon after a partition had ended. Flink's data connections and Kafka clients wait for "
+                 "TCP's next retransmission, which can take as long again as the partition.",
+                 {.slower = network.late_resumption});
+  }
+
   void add_timeouts() {
     if (met_.store_unreachable)
       add_missing_restart(
@@ -325,17 +308,6 @@ class FlinkCaveats {
           "The snapshot store was unreachable, and writes were retried for engine.request.delivery_timeout. Flink's "
           "file system client may fail sooner, which fails the checkpoint and by default restarts the job.",
           0_s);
-    if (delayed_beyond_rpc_timeout(scenario_, run_))
-      add_missing_restart(kFlinkRpcTimeout,
-                          "Messages were delayed by 5 s or more. Flink fails an RPC whose round trip takes longer than "
-                          "10 s, so it may restart where this run did not.",
-                          kRpcTimeout);
-    // TCP's backoff can double an outage.
-    if (met_.messages_disturbed)
-      add_missing_restart(kFlinkRpcTimeout,
-                          "Messages were lost or altered, and the engine retransmitted them. Flink's TCP backoff and "
-                          "its 10 s RPC timeout are not simulated, so Flink may restart where this run did not.",
-                          *met_.messages_disturbed);
     if (!(met_.trimmed && refuses_offset_reset(scenario_)))
       add_extra_failure({Reason::kSource}, kFlinkSourceRetries,
                         "A source task failed. Flink's KafkaSource instead retries an unreachable broker indefinitely.",
@@ -441,6 +413,7 @@ void add_flink_caveats(const scenarios::Scenario& scenario, const FinishedRun& r
   FlinkCaveats caveats(scenario, run, details);
   caveats.add_workers();
   caveats.add_coordinators();
+  caveats.add_network();
   caveats.add_timeouts();
   caveats.add_brokers();
 }

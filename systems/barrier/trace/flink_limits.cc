@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <array>
+#include <charconv>
 #include <map>
 #include <optional>
 #include <set>
@@ -165,39 +166,33 @@ void add_buffer_caveat(const engine::EngineConfig& config, const FinishedRun& ru
         {.slower = std::max(real - wait.length, 0_s), .faster = std::max(wait.length - real, 0_s)}, details);
 }
 
-/// Flink fails the job earlier by the grace period, and so may lack a checkpoint that has completed within it.
-void add_shutdown_caveat(const engine::EngineConfig& config, const FinishedRun& run, Details& details) {
-  Duration grace;
-  for (const faults::LedgerEntry& fault : run.ledger)
-    if (fault.kind == "stop" && fault.touched != 0 && !fault.idle && std::ranges::count(fault.roles, "worker") != 0)
-      grace = std::max(grace, fault.first_effect - fault.start);
-  if (grace <= 1_s) return;
-  pipeline::add_timing_caveat(kFlinkWorkerShutdown,
-                              "A stopped worker went on until its `grace` had passed. A TaskManager fails its tasks at "
-                              "SIGTERM, so leave `grace` out.",
-                              {.slower = grace + config.checkpoint.interval, .faster = grace}, details);
+/// Since Flink 1.15, a TaskManager disconnects at SIGTERM.
+bool disconnects_at_sigterm(const scenarios::Scenario& scenario) {
+  const std::string& version = pipeline::pipeline_of(scenario).flink_version;
+  int minor = 15;
+  if (version.starts_with("1.")) std::from_chars(version.data() + 2, version.data() + version.size(), minor);
+  return pipeline::engine_of(scenario).profile == "flink-2" && minor >= 15;
 }
 
-/// The timeout counts from the last heartbeat. The phases of a checkpoint cycle cover only a shorter heartbeat
-/// interval.
-void add_heartbeat_caveat(const engine::EngineConfig& config, const FinishedRun& run, Details& details) {
-  if (config.heartbeat.interval <= config.checkpoint.interval) return;
-  Duration early;
-  const faults::History& outline = run.history.outline();
-  for (size_t i = 0; i < outline.size(); ++i) {
-    if (engine::kind_of(outline[i]) != engine::EventKind::kWorkerLost) continue;
-    const auto lost = engine::read<engine::events::WorkerLost>(outline[i]);
-    if (lost.reason != static_cast<int64_t>(engine::LostReason::kSilent)) continue;
-    for (const faults::NodeMark& mark : run.history.node_marks())
-      if (const Duration rest = mark.at + config.heartbeat.timeout - outline[i].at;
-          mark.node == lost.worker && rest <= config.heartbeat.interval)
-        early = std::max(early, rest);
-  }
-  if (early > 1_s)
-    pipeline::add_timing_caveat(kFlinkHeartbeatPhase,
-                                "A worker fell silent well after its last heartbeat. Just after one, Flink needs the "
-                                "whole heartbeat.timeout to notice.",
-                                {.slower = early}, details);
+/// An older TaskManager exits at SIGTERM as if it had crashed. Under flink-1.12 the job fails later by the grace
+/// period, and so may have one more checkpoint. Under flink-2 it does not wait for heartbeats to fail.
+void add_shutdown_caveat(const scenarios::Scenario& scenario, const FinishedRun& run, Details& details) {
+  if (disconnects_at_sigterm(scenario)) return;
+  std::optional<Duration> grace;
+  for (const faults::LedgerEntry& fault : run.ledger)
+    if (fault.kind == "stop" && fault.touched != 0 && !fault.idle && std::ranges::count(fault.roles, "worker") != 0)
+      grace = std::max(grace.value_or(0_s), fault.first_effect - fault.start);
+  const engine::EngineConfig& config = pipeline::engine_of(scenario);
+  if (grace && config.profile == "flink-2")
+    pipeline::add_timing_caveat(kFlinkWorkerShutdown,
+                                "A stopped worker released its slots at once. Before Flink 1.15, the job keeps them "
+                                "until heartbeats fail.",
+                                {.slower = config.heartbeat.timeout}, details);
+  else if (grace > 1_s)
+    pipeline::add_timing_caveat(kFlinkWorkerShutdown,
+                                "A stopped worker went on until its `grace` had passed. A TaskManager exits at "
+                                "SIGTERM, so leave `grace` out.",
+                                {.slower = *grace + config.checkpoint.interval, .faster = *grace}, details);
 }
 
 }  // namespace
@@ -215,8 +210,7 @@ void add_exceeded_limits(const scenarios::Scenario& scenario, const FinishedRun&
                          "exits, and a standalone cluster does not start it again.",
                          true, details);
   add_buffer_caveat(config, run, details);
-  add_shutdown_caveat(config, run, details);
-  add_heartbeat_caveat(config, run, details);
+  add_shutdown_caveat(scenario, run, details);
 }
 
 }  // namespace wavetank::barrier

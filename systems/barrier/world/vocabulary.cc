@@ -25,10 +25,15 @@ namespace {
 using engine::EventKind;
 
 /// Records in flight, and heartbeats.
-constexpr std::array<std::string_view, 7> kFrequentMessages{
-    "channel.announce-barrier", "channel.confirm-barrier", "channel.frame",
-    "channel.acknowledge",      "channel.bundle",          "heartbeat",
-    "heartbeat.reply"};
+constexpr std::array<std::string_view, 9> kFrequentMessages{"channel.announce-barrier",
+                                                            "channel.confirm-barrier",
+                                                            "channel.frame",
+                                                            "channel.acknowledge",
+                                                            "channel.bundle",
+                                                            "heartbeat",
+                                                            "heartbeat.reply",
+                                                            "rpc.request",
+                                                            "rpc.response"};
 
 Vocabulary make_barrier_vocabulary() {
   std::vector<EventType> events = pipeline::engine_event_types();

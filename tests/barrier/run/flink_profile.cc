@@ -64,6 +64,7 @@ scenarios::Scenario outage(Duration downtime, const std::string& profile = "flin
                            const std::string& more_faults = "") {
   scenarios::Scenario scenario = flink_scenario(kCopyJob, R"(cluster: {workers: {count: 1, slots: 1}}
 workload: {rate: 20/s, duration: 30s}
+ruled_out: [flink-worker-replacement]
 expect: {converge_within: 5min}
 faults:
   - {on: {event: checkpoint.completed, nth: 3, phase: before-notify}, kill: worker-1, restart_after: 1s}
@@ -185,7 +186,7 @@ workload: {rate: 10/s, duration: 90s}
 faults: [{at: 33s, kill: any 1 of owner-of(*), permanent: true}]
 )");
   for (uint64_t seed = 1; seed <= 8; ++seed)
-    EXPECT_GT(Events(scenario, seed).last(EventKind::kJobRunning), 50_s) << seed;
+    EXPECT_GT(Events(scenario, seed).last(EventKind::kJobRunning), 43_s) << seed;
 }
 
 TEST(FlinkProfile, version_1_12_waits_for_the_heartbeat_timeout_even_if_the_worker_restarts) {
@@ -199,8 +200,8 @@ faults: [{{at: 51s, kill: owner-of(sums/0), {}}}]
                                                   "flink-1.12");
     pipeline::engine_of(scenario).heartbeat.timeout = 180_s;
     const Duration running = Events(scenario).last(EventKind::kJobRunning);
-    EXPECT_GT(running, 230_s) << fate;
-    EXPECT_LT(running, 240_s) << fate;
+    EXPECT_GT(running, 221_s) << fate;
+    EXPECT_LT(running, 241_s) << fate;
   }
 }
 
@@ -230,6 +231,7 @@ expect: {converge_within: 3min}
 TEST(FlinkProfile, spends_its_attempts_on_a_corrupt_checkpoint_and_never_tries_an_older_one) {
   scenarios::Scenario scenario = flink_scenario(kCopyJob, R"(cluster: {workers: {count: 1, slots: 1}}
 workload: {rate: 5/s, duration: 1min}
+ruled_out: [flink-worker-replacement]
 faults:
   - {id: rot, on: {event: checkpoint.completed, nth: 3, phase: before-notify}, corrupt_disk: {nodes: store-1, file: object/checkpoint-3/, block: torn}}
   - {on: {event: checkpoint.completed, nth: 3, phase: before-notify}, kill: worker-1, restart_after: 1s}

@@ -13,6 +13,7 @@ engine:
   checkpoint: {interval: 5s}
   restart: {strategy: fixed, initial: 45s, attempts: 10}
   transaction_timeout: 30s
+ruled_out: [flink-worker-replacement]  # the real TaskManager had a fixed id
 faults:
   - {on: {event: checkpoint.completed, nth: 3, phase: before-notify}, kill: worker-1, restart_after: 5s}
 expect: {converge_within: 3min}

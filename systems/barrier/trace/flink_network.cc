@@ -1,0 +1,125 @@
+// The conditions under which a network fault reaches a timeout of Flink that the model lacks.
+#include "systems/barrier/trace/flink_network.h"
+
+#include <algorithm>
+#include <array>
+#include <string_view>
+#include <vector>
+
+#include "engine/barrier/control/rpc_connection.h"
+#include "engine/events/events.h"
+#include "engine/external/table_read.h"
+#include "wavetank/availability.h"
+
+namespace wavetank::barrier {
+namespace {
+
+/// TCP's last retransmission within kAskTimeout. A call survives a shorter outage.
+constexpr Duration kSurvivedOutage = 6200_ms;
+/// Kafka's defaults for max.block.ms and socket.connection.setup.timeout.max.ms.
+constexpr Duration kProducerBlock = 60_s;
+constexpr Duration kLongestKafkaReconnect = 30_s;
+
+/// Whether a `delay` fault that took effect can hold up a request and its response for Flink's RPC timeout.
+bool delayed_beyond_rpc_timeout(const scenarios::Scenario& scenario, const FinishedRun& run) {
+  constexpr uint64_t kP99 = UINT64_MAX / 100 * 99;
+  if (std::ranges::none_of(run.ledger, [](const auto& fault) { return fault.kind == "delay" && fault.touched > 0; }))
+    return false;
+  for (const faults::Fault& fault : scenario.faults.faults)
+    for (const Setting& argument : fault.arguments) {
+      if (fault.kind != "delay" || argument.key != "add" || argument.values.empty()) continue;
+      const Result<Distribution> delay = Distribution::parse(argument.values.front());
+      if (delay && 2 * delay->quantile(kP99) >= kAskTimeout) return true;
+    }
+  return false;
+}
+
+/// Such a fault silences a connection to a broker, as it would under Flink, and nothing is retransmitted.
+bool drops_only_kafka_messages(const scenarios::Scenario& scenario) {
+  const auto is_of_log = [](const std::string& type) { return type.starts_with("log."); };
+  return pipeline::machines_of(scenario).replicates_as_kafka() &&
+         std::ranges::all_of(scenario.faults.faults, [&](const faults::Fault& fault) {
+           const auto types = std::ranges::find(fault.arguments, "type", &Setting::key);
+           return fault.kind != "drop" || (types != fault.arguments.end() && !types->values.empty() &&
+                                           std::ranges::all_of(types->values, is_of_log));
+         });
+}
+
+/// When the job was restarted, and when its coordinator waited for workers.
+struct RestartHistory {
+  std::vector<Time> failures;
+  std::vector<Interval> slow_steps;  ///< deployments and cancellations that took longer than a call survives
+
+  bool failed_in(Interval span) const {
+    return std::ranges::any_of(failures, [&](Time at) { return at >= span.began && at <= span.ended; });
+  }
+  bool slow_step_in(Interval span) const {
+    return std::ranges::any_of(slow_steps,
+                               [&](Interval step) { return step.began < span.ended && span.began < step.ended; });
+  }
+};
+
+RestartHistory restart_history(const faults::History& outline) {
+  using engine::EventKind;
+  RestartHistory history;
+  Time began = Time::never();
+  for (size_t i = 0; i < outline.size(); ++i) {
+    const Event& event = outline[i];
+    const EventKind kind = engine::kind_of(event);
+    const bool begins = kind == EventKind::kJobDeploying || kind == EventKind::kJobFailing;
+    if (!begins && kind != EventKind::kJobRunning && kind != EventKind::kJobRestarting && kind != EventKind::kJobFailed)
+      continue;
+    if (kind == EventKind::kJobFailing) history.failures.push_back(event.at);
+    if (began != Time::never() && event.at - began > kSurvivedOutage) history.slow_steps.push_back({began, event.at});
+    began = begins ? event.at : Time::never();
+  }
+  if (began != Time::never()) history.slow_steps.push_back({began});
+  return history;
+}
+
+/// How long a connection can be stalled before a timeout fails the job.
+Duration tolerated_stall(const engine::EngineConfig& config) {
+  return std::min({kProducerBlock, config.checkpoint.timeout, config.request.delivery_timeout,
+                   config.transaction_timeout - config.checkpoint.interval});
+}
+
+/// Whether Flink makes calls during this partition that the model does not: a JobManager renews its lease, and a CDC
+/// source exchanges events with its coordinator.
+bool has_other_calls(const scenarios::Scenario& scenario, const faults::LedgerEntry& partition) {
+  const auto reads_table = [](const engine::VertexSpec& vertex) {
+    return vertex.kind == engine::VertexKind::kSource && engine::uses_database(vertex);
+  };
+  return std::ranges::any_of(pipeline::job_of(scenario).vertices, reads_table) ||
+         (std::ranges::count(partition.roles, "coordinator") != 0 &&
+          pipeline::pipeline_of(scenario).flink_high_availability != "disabled");
+}
+
+}  // namespace
+
+NetworkExposure network_exposure(const scenarios::Scenario& scenario, const FinishedRun& run) {
+  static constexpr std::array<std::string_view, 5> kDatagramFaults{"clog", "drop", "reorder", "corrupt", "echo"};
+  NetworkExposure exposure{
+      .may_restart = {}, .slow_rpcs = delayed_beyond_rpc_timeout(scenario, run), .late_resumption = {}};
+  const RestartHistory history = restart_history(run.history.outline());
+  for (const faults::LedgerEntry& fault : run.ledger) {
+    if (fault.touched == 0) continue;
+    const Duration length = fault.ended ? fault.end - fault.start : 0_s;
+    bool may_restart = std::ranges::count(kDatagramFaults, fault.kind) != 0 &&
+                       (fault.kind != "drop" || !drops_only_kafka_messages(scenario));
+    if (fault.kind == "partition") {
+      const Duration stall = fault.ended ? engine::barrier::longest_stall_after(length) : 0_s;
+      const Interval stalled{fault.start, fault.ended ? fault.end + stall : Time::never()};
+      const bool restarted = history.failed_in(stalled);
+      // New tasks open new connections.
+      exposure.late_resumption =
+          std::max(exposure.late_resumption, restarted ? std::min(stall, kLongestKafkaReconnect) : stall);
+      const bool outlasts = !fault.ended || length + stall >= tolerated_stall(pipeline::engine_of(scenario));
+      may_restart = history.slow_step_in(stalled) ||
+                    (!restarted && !fault.idle && (outlasts || has_other_calls(scenario, fault)));
+    }
+    if (may_restart) exposure.may_restart = std::max(exposure.may_restart.value_or(0_s), length);
+  }
+  return exposure;
+}
+
+}  // namespace wavetank::barrier
