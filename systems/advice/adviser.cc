@@ -50,6 +50,16 @@ std::string unmeasured_fault(const Model& model, const std::string& kind, std::s
   return fmt::format("the fault `{}`", kind);
 }
 
+/// A partition that cuts one group off from the rest affects that group.
+std::vector<std::string> affected_roles(const scenarios::Scenario& scenario, faults::Fault fault) {
+  for (Setting& argument : fault.arguments) {
+    if (argument.key != "groups") continue;
+    std::erase(argument.values, "rest");
+    if (argument.values.size() == 1) argument.key = "nodes";
+  }
+  return victim_roles(scenario, fault);
+}
+
 std::vector<std::string> unmeasured_in(const ScenarioSettings& settings) {
   const scenarios::Scenario& scenario = settings.scenario();
   const Model& model = settings.model();
@@ -61,7 +71,7 @@ std::vector<std::string> unmeasured_in(const ScenarioSettings& settings) {
   const std::string_view measured = model.measured.empty() ? row->measured : model.measured;
   std::vector<std::string> unmeasured;
   for (const faults::Fault& fault : scenario.faults.faults) {
-    const std::vector<std::string> roles = victim_roles(scenario, fault);
+    const std::vector<std::string> roles = affected_roles(scenario, fault);
     const std::string role = roles.size() == 1 ? roles.front() : "node";
     if (measured.find(fmt::format("{}:{}", fault.kind, role)) == std::string_view::npos)
       add_distinct(unmeasured, unmeasured_fault(model, fault.kind, role));

@@ -224,21 +224,25 @@ const systems::Traits& system_traits() {
       .refine_model = refine_model,
       .real_keys = {"barrier", "Flink", "{}: {}", keys::joined({own_keys(), keys::pod_keys()})},
       .setting_effects = &setting_effects(),
-      .fidelity = {{.model = "flink-2",
-                    .version = "Flink 2.0.2",
-                    .situations = "16 worker kills, 2 worker pauses, 5 job outcomes, 10 drawn plans",
-                    .fitted = "start-up times, the stall per checkpoint",
-                    .not_compared =
-                        "JobManager failures, disk faults, rescaling, unaligned checkpoints; broker and network faults "
-                        "only in single plans",
-                    .measured = "kill:worker pause:worker"},
-                   {.model = "flink-1.12",
-                    .version = "Flink 1.12",
-                    .situations = "24 published worker kills",
-                    .fitted = "each job's capacity",
-                    .not_compared = "other faults, other checkpoint intervals than 60 s, the output",
-                    .measured = "kill:worker"},
-                   {.model = "barrier", .not_compared = "it is Wavetank's own design"}},
+      .fidelity =
+          {{.model = "flink-2",
+            .version = "Flink 2.0.2",
+            .situations =
+                "16 worker kills, 2 worker pauses, 5 job outcomes, 20 drawn plans, 7 worker partitions, 3 delays",
+            .fitted = "start-up times, the stall per checkpoint",
+            .not_compared =
+                "JobManager failures, disk faults, rescaling, unaligned checkpoints, delays between workers; "
+                "broker faults only in single plans",
+            // A duplicate needs no measurement, because TCP discards it.
+            .measured = "kill:worker pause:worker stop:worker replace:worker partition:worker delay:node "
+                        "duplicate:node"},
+           {.model = "flink-1.12",
+            .version = "Flink 1.12",
+            .situations = "24 published worker kills",
+            .fitted = "each job's capacity",
+            .not_compared = "other faults, other checkpoint intervals than 60 s, the output",
+            .measured = "kill:worker duplicate:node"},
+           {.model = "barrier", .not_compared = "it is Wavetank's own design"}},
       .alias = "flink",
       .add_remedies = add_remedies,
       .searched_settings = kSearchedSettings,

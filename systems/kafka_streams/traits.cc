@@ -130,7 +130,8 @@ const systems::Traits& system_traits() {
                     .situations = "11 instance kills, 10 drawn plans",
                     .fitted = "start-up times, CPU costs",
                     .not_compared = "disk faults; pauses, broker and network faults only in single plans",
-                    .measured = "kill:worker"}},
+                    // A duplicate needs no measurement, because TCP discards it.
+                    .measured = "kill:worker duplicate:node"}},
       .cautions = {{"streams.session_timeout", kClassicGroups}, {"streams.standbys", kClassicGroups}},
       .add_remedies = add_remedies,
       .searched_settings = kSearchedSettings,

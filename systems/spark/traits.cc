@@ -145,7 +145,8 @@ const systems::Traits& system_traits() {
                     .situations = "3 driver kills",
                     .fitted = "start-up times, batch durations",
                     .not_compared = "executor loss, broker failures, network and disk faults",
-                    .measured = "kill:coordinator"}},
+                    // A duplicate needs no measurement, because TCP discards it.
+                    .measured = "kill:coordinator duplicate:node"}},
       .cautions = {{"spark.shuffle.partitions",
                     "# An existing checkpoint keeps its own number of shuffle partitions; use a new location."}},
       .add_remedies = add_remedies,

@@ -20,13 +20,17 @@ class ModelRun:
             ran = subprocess.run(command, cwd=folder, capture_output=True, text=True, check=False)
             self.code, self.printed = ran.returncode, ran.stdout + ran.stderr
             results = folder / "s.json"
-            self.result = json.loads(results.read_text())["runs"][0] if results.exists() else {}
+            self.suite = json.loads(results.read_text()) if results.exists() else {"runs": [{}]}
+            self.result = self.suite["runs"][0]
 
     def violated(self) -> dict[str, dict]:
         return {each["invariant"]: each for each in self.result["findings"] if each["verdict"] == "violated"}
 
     def differences(self) -> list[str]:
         return [each["name"] for each in self.result["differences"]]
+
+    def unmeasured(self) -> list[str]:
+        return self.suite["scenarios"][0]["subject"]["unmeasured"]
 
     def counter(self, name: str) -> int:
         return next(each["value"] for each in self.result["details"]["counters"] if each["name"] == name)

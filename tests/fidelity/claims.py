@@ -43,8 +43,11 @@ def recorded() -> dict[str, tuple[list[str], Situations]]:
     plans = collections.defaultdict(Situations)
     for row in map(json.loads, (HERE / "plans/measured/seed-2.jsonl").read_text().splitlines()):
         plans[row["application"]]["drawn plan"] += 1
+    for row in map(json.loads, (HERE / "plans/measured/flink-production.jsonl").read_text().splitlines()):
+        network_fault = "worker partition" if "partition" in row["scenario"]["faults"][0] else "delay"
+        flink[network_fault if "slowest_s" in row["real"] else "drawn plan"] += 1
     return {
-        "flink-2": (["fidelity.py", "catch_up.py"], flink + plans["flink"]),
+        "flink-2": (["fidelity.py", "catch_up.py", "plans/production.py"], flink + plans["flink"]),
         "kafka-consumer": (["plans/measure.py"], plans["librdkafka"] + plans["java"]),
         "flink-1.12": (["published.py"],
                        Situations(f"published {fault_of(row['scenario'])}" for row in rows("published.csv"))),
