@@ -164,10 +164,14 @@ class Reach(Importing):
         self.assertIn("High availability is off", " ".join(self.output.split()))
 
     def test_a_fixed_resource_id_rules_out_its_difference(self):
+        recoveries = []
         for line in "", "taskmanager.resource-id: one\n":
             self.imported("flink", CONFIG + line, "--link", settings=["workload.rate=2/s"])
             self.counted("kill: worker-1, restart_after: 1s", "engine.startup.process=0s", code=PASSED)
-            self.assertEqual("replaced its dead process" in (self.folder / "r.json").read_text(), not line)
+            results = (self.folder / "r.json").read_text()
+            self.assertNotIn("replaced its dead process", results)
+            recoveries.append(json.loads(results)["runs"][0]["episodes"][0]["total_ns"])
+        self.assertGreater(*recoveries)
 
     def test_the_key_that_an_unresolved_setting_names_resolves_it(self):
         config, reactive = CONFIG + "scheduler-mode: reactive\n", "engine.scheduler.mode=reactive"
