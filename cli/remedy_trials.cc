@@ -55,7 +55,8 @@ void record_trial(const RunResult& before, const RunResult& after, Remedy& remed
     // The simulation, and not the estimate, says which figure the remedy shortens.
     const Remedy::Figure deciding = scenarios::deciding_figure(before);
     for (const Remedy::Figure figure : {scenarios::other_figure(deciding), deciding})
-      if (remedy.shortens != Remedy::Figure::kNone && scenarios::bears_on_failure(before, figure) && scenarios::shortens_notably(trial, figure))
+      if (remedy.shortens != Remedy::Figure::kNone && scenarios::bears_on_failure(before, figure) &&
+          scenarios::shortens_notably(trial, figure))
         remedy.shortens = figure;
     trial.gain = scenarios::saved_time(trial, remedy.shortens);
   }

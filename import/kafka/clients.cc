@@ -98,8 +98,7 @@ ClientFramework framework_of(const std::vector<TextFile>& files, const RealInput
   // Spring's serializers have settings among those of a plain client.
   names = replaced(replaced(lower_case(names), "\nspring.json.", "\n"), "\nspring.deserializer.", "\n");
   const auto has = [&](const char* prefix) { return mentions(names, std::string("\n") + prefix); };
-  if (has("quarkus.") || has("mp.messaging.") || has("%") || has("kafka-streams."))
-    return ClientFramework::kQuarkus;
+  if (has("quarkus.") || has("mp.messaging.") || has("%") || has("kafka-streams.")) return ClientFramework::kQuarkus;
   if (has("spring.cloud.stream.")) return ClientFramework::kCloudStream;
   return has("spring.") ? ClientFramework::kSpring : ClientFramework::kNone;
 }

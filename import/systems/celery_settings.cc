@@ -277,7 +277,8 @@ Result<void> read_python_settings(const std::vector<TextFile>& files, Properties
   inputs.settings =
       known ? settings_in(*object, name_space ? name_space->value : "") : settings_in_any_namespace(*object);
   apply_changes(*program, inputs.settings);
-  std::ranges::move(celery_lines(naming_of(*program, *object, known), *program, inputs.settings), std::back_inserter(inputs.lines));
+  std::ranges::move(celery_lines(naming_of(*program, *object, known), *program, inputs.settings),
+                    std::back_inserter(inputs.lines));
   inputs.settings.add_all(common_retry_options(program->task_options));
   account_for_other_names(*program, *object, inputs);
   return {};

@@ -35,8 +35,9 @@ Result<bool> recognises_spark_defaults(const TextFile& file) {
 
 /// These win over `--conf`.
 constexpr std::pair<std::string_view, const char*> kSubmitOptions[] = {{"--master", "spark.master"},
-{"--num-executors", "spark.executor.instances"}, {"--executor-cores", "spark.executor.cores"},
-{"--total-executor-cores", "spark.cores.max"}};
+                                                                       {"--num-executors", "spark.executor.instances"},
+                                                                       {"--executor-cores", "spark.executor.cores"},
+                                                                       {"--total-executor-cores", "spark.cores.max"}};
 
 /// The options of `spark-submit` win over the files.
 void read_submit_options(const Command& command, const std::string& place, std::vector<Property>& all) {
@@ -59,7 +60,8 @@ void read_submit_options(const Command& command, const std::string& place, std::
 
 bool has_submit_option(const Pods& pods, std::string_view option) {
   return std::ranges::any_of(pods.commands, [&](const Command& command) {
-    return std::ranges::any_of(command, [&](const std::string& word) { return word.substr(0, word.find('=')) == option; });
+    return std::ranges::any_of(command,
+                               [&](const std::string& word) { return word.substr(0, word.find('=')) == option; });
   });
 }
 

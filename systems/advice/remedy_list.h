@@ -60,7 +60,8 @@ class RemedyList {
   /// Adds a remedy for wrong results or a failing job. A failing run keeps it only if a violated check shows one of the
   /// symptoms that it `answers`, or blames a setting that it changes. `diagnosed` is another setting that a check may
   /// blame for the same problem. A Remedy::companion is kept whenever another such remedy is.
-  scenarios::Remedy& add_urgent(scenarios::Remedy remedy, std::vector<Symptom> answers, std::string_view diagnosed = {});
+  scenarios::Remedy& add_urgent(scenarios::Remedy remedy, std::vector<Symptom> answers,
+                                std::string_view diagnosed = {});
   /// If the cure of a check has `setting`, its remedy also has `needed`. Both are as `--set` takes them.
   void extend_cure(std::string setting, std::string needed);
 

@@ -92,9 +92,10 @@ void ScenarioSettings::set(scenarios::Remedy& remedy, std::string_view key, cons
   if (!model_.is_product) return;
   // Which real key applies can depend on an earlier setting of the same remedy.
   const keys::RealContext changed{model_.version, [&](std::string_view other) {
-    const auto own = std::ranges::find(remedy.settings, other, scenarios::key_of_setting);
-    return own != remedy.settings.end() ? own->substr(other.size() + 1) : text(other);
-  }};
+                                    const auto own =
+                                        std::ranges::find(remedy.settings, other, scenarios::key_of_setting);
+                                    return own != remedy.settings.end() ? own->substr(other.size() + 1) : text(other);
+                                  }};
   const keys::KeyTable& table = traits_of(scenario_).real_keys;
   const std::vector<keys::Supplement> supplements = supplements_for(table, remedy.settings.back(), changed);
   const auto real = for_linked_files(scenario_, keys::real_alternatives(table, key, value, changed));

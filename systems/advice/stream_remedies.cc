@@ -36,7 +36,8 @@ void propose_later_watermark(RemedyList& remedies) {
       remedies.add_urgent({.purpose = "include the late records",
                            .change = fmt::format("delay the watermark by another {}", format_option(more)),
                            .id = std::string(scenarios::kLaterWatermarkRemedy),
-                           .price = fmt::format("windows close {} later", format_option(more))}, {Symptom::kLate});
+                           .price = fmt::format("windows close {} later", format_option(more))},
+                          {Symptom::kLate});
   for (const engine::VertexSpec& vertex : pipeline::job_of(scenario).sources()) {
     const Duration delay = engine::source_settings(vertex).out_of_order;
     remedies.set(remedy, fmt::format("job.sources.{}.out_of_order", vertex.name), format_option(delay + more));
@@ -63,7 +64,8 @@ void propose_transactional_sinks(RemedyList& remedies, std::string_view mode_key
       {.purpose = "stop duplicating results",
        .change = change + (sinks != 0 && wrong_mode ? ", and take checkpoints in exactly-once mode" : ""),
        .id = "exactly-once-output",
-       .price = sinks == 0 ? "checkpoints wait for the barriers of all inputs" : "results are visible only after a commit"},
+       .price =
+           sinks == 0 ? "checkpoints wait for the barriers of all inputs" : "results are visible only after a commit"},
       {Symptom::kDuplicated});
   for (const std::string& setting : settings)
     remedies.set(remedy, scenarios::key_of_setting(setting), setting.substr(setting.find('=') + 1));

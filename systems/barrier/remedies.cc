@@ -162,7 +162,8 @@ class BarrierRemedies {
         1_ms * (replay / 1_ms * (younger / 1_ms) / std::max<int64_t>(age_of_restored_checkpoint() / 1_ms, 1)));
     const Duration commit_wait =
         run_.consumer->longest_gap.length - (episode_.total() - episode_.phases.catch_up - replay);
-    saving.output_gap = std::clamp(Duration{static_cast<int64_t>(static_cast<double>(commit_wait.ns) * share)}, 0_s, cycle);
+    saving.output_gap =
+        std::clamp(Duration{static_cast<int64_t>(static_cast<double>(commit_wait.ns) * share)}, 0_s, cycle);
     return saving;
   }
 
@@ -222,19 +223,21 @@ class BarrierRemedies {
       list_.add(list_.resuming_earlier(saved), std::move(remedy));
   }
 
-  /// Whether no line of the linked files sets this value by itself.
-  bool follows_linked_workers(const scenarios::LinkedSetting& setting) const {
-    const std::string line = systems::linked_line(list_.settings().scenario(), "parallelism.default", "").value_or("");
-    return setting.line == 0 || line.find("replicas") != std::string::npos;
+  /// The linked parallelism as `--set` takes it, if the files derive it from the number of workers; else "".
+  std::string parallelism_that_follows_workers() const {
+    const std::vector<scenarios::LinkedSetting>& linked = list_.settings().scenario().linked_settings;
+    const auto workers = std::ranges::find(linked, "cluster.workers.count", &scenarios::LinkedSetting::key);
+    const auto parallelism = std::ranges::find(linked, "job.sources.*.parallelism", &scenarios::LinkedSetting::key);
+    if (workers == linked.end() || parallelism == linked.end()) return {};
+    return parallelism->line == 0 || workers->line != 0 ? parallelism->key + "=" + parallelism->value : "";
   }
 
   void set_spare_workers(Remedy& remedy, uint32_t needed, uint32_t spares) const {
     const scenarios::Scenario& scenario = list_.settings().scenario();
     list_.set(remedy, "cluster.workers.count", format_option(needed + spares));
-    // Linked files can derive the parallelism from the number of workers, and none would then be spare.
-    for (const scenarios::LinkedSetting& linked : scenario.linked_settings)
-      if (linked.key.ends_with(".parallelism") && follows_linked_workers(linked))
-        remedy.settings.push_back(linked.key + "=" + linked.value);
+    // A parallelism that grew with the workers would leave none of them spare.
+    if (std::string fixed = parallelism_that_follows_workers(); !fixed.empty())
+      remedy.settings.push_back(std::move(fixed));
     if (!config_.models_flink()) return;
     // On native Kubernetes and YARN, Flink releases a TaskManager that is merely idle.
     remedy.configuration = {

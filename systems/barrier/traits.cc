@@ -161,7 +161,8 @@ std::vector<keys::Supplement> flink_supplements() {
   return {
       {"job.sinks.*.mode=transactional",
        "# KafkaSink: setDeliveryGuarantee(DeliveryGuarantee.EXACTLY_ONCE) and setTransactionalIdPrefix(\u2026)"},
-      {"job.sinks.*.mode=transactional", "# SQL: 'sink.delivery-guarantee' = 'exactly-once' and 'sink.transactional-id-prefix'"},
+      {"job.sinks.*.mode=transactional",
+       "# SQL: 'sink.delivery-guarantee' = 'exactly-once' and 'sink.transactional-id-prefix'"},
       {"job.sinks.*.mode=transactional", "# Readers of the output: isolation.level=read_committed"},
       {"engine.failover.lease", "# On Kubernetes, keep leader-election.renew-deadline at or below the lease duration."},
   };

@@ -88,7 +88,8 @@ void add_remedies(systems::RemedyList& remedies) {
                              .change = early ? "acknowledge them after they have run (`task_acks_late`)"
                                              : "requeue those whose process dies",
                              .id = "late-acknowledgement",
-                             .price = "an interrupted task starts twice"}, {Symptom::kLost});
+                             .price = "an interrupted task starts twice"},
+                            {Symptom::kLost});
     for (const std::string_view key : {"celery.acks_late", "celery.reject_on_worker_lost"})
       if (!settings.get<bool>(key)) settings.set(remedy, key, "true");
   }
@@ -98,7 +99,8 @@ void add_remedies(systems::RemedyList& remedies) {
   const auto add_if = [&](bool caused_second_starts, scenarios::Remedy remedy) {
     if (remedy.settings.empty() || !(loses || caused_second_starts)) return;
     remedy.companion = loses;
-    remedies.add_urgent(std::move(remedy), caused_second_starts ? std::vector{Symptom::kDuplicated} : std::vector<Symptom>());
+    remedies.add_urgent(std::move(remedy),
+                        caused_second_starts ? std::vector{Symptom::kDuplicated} : std::vector<Symptom>());
   };
   add_if(blames_setting(run, "celery.task.idempotency_key"), grace_period(settings, task));
   add_if(blames_setting(run, redelivery_timeout_key(settings)), redelivery_timeout(settings, task));
@@ -109,7 +111,8 @@ void add_remedies(systems::RemedyList& remedies) {
          .settings = {"celery.task.idempotency_key=true"},
          .id = "idempotent-task",
          .price = "a change to the task's code",
-         .companion = true}, {});
+         .companion = true},
+        {});
 }
 
 }  // namespace wavetank::celery

@@ -102,7 +102,8 @@ std::vector<keys::Supplement> consumer_supplements() {
   constexpr std::string_view kLibrdkafka = "consumer.client=librdkafka";
   return {
       {"consumer.commit=before_processing", "# In the code: call commitSync() before processing."},
-      {"consumer.commit=after_processing", "# In the code, unless a framework commits: call commitSync() after processing."},
+      {"consumer.commit=after_processing",
+       "# In the code, unless a framework commits: call commitSync() after processing."},
       {"consumer.commit=after_processing", "", "commit-strategy", "latest", "consumer.framework=quarkus"},
       {"consumer.commit=transaction",
        "# In the code, unless a framework commits: call sendOffsetsToTransaction(). Each instance needs its own id.",

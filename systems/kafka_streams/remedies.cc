@@ -38,12 +38,13 @@ void propose_leaving_on_close(systems::RemedyList& remedies) {
 void propose_exactly_once_processing(systems::RemedyList& remedies) {
   constexpr std::string_view kKey = "streams.processing_guarantee";
   if (std::ranges::count(remedies.run().findings, kKey, &Finding::setting) == 0) return;
-  remedies.set(remedies.add_urgent({.purpose = "process each record exactly once",
-                                    .change = "commit results, state and offsets in transactions",
-                                    .id = "exactly-once-processing",
-                                    .price = "results are visible only after a commit, and a crash discards the stores"},
-                                   {}),
-               kKey, "exactly_once_v2");
+  remedies.set(
+      remedies.add_urgent({.purpose = "process each record exactly once",
+                           .change = "commit results, state and offsets in transactions",
+                           .id = "exactly-once-processing",
+                           .price = "results are visible only after a commit, and a crash discards the stores"},
+                          {}),
+      kKey, "exactly_once_v2");
 }
 
 void keep_disk(faults::Fault& fault) {

@@ -93,8 +93,11 @@ keys::Rows own_keys() {
 
 std::vector<keys::Supplement> spark_supplements() {
   return {
-      {"job.sinks.*.mode=transactional", "# Write to a sink that is idempotent by batch, such as Delta Lake; Kafka's is not."},
-      {.setting = "spark.supervise=true", .comment = "# Set spec.restartPolicy.type: Always", .when = "spark.cluster_manager=kubernetes"},
+      {"job.sinks.*.mode=transactional",
+       "# Write to a sink that is idempotent by batch, such as Delta Lake; Kafka's is not."},
+      {.setting = "spark.supervise=true",
+       .comment = "# Set spec.restartPolicy.type: Always",
+       .when = "spark.cluster_manager=kubernetes"},
   };
 }
 
@@ -146,7 +149,8 @@ const systems::Traits& system_traits() {
                 .transactional_sink = "a table such as Delta Lake (Spark cannot write to Kafka exactly once)",
                 .redeployed = {"coordinators", "workers"},
                 .redeploy_settings = {"spark.supervise=true"}},
-      .real_keys = {"spark", "Spark", "--conf {}={}", keys::joined({own_keys(), keys::pod_keys()}), spark_supplements()},
+      .real_keys = {"spark", "Spark", "--conf {}={}", keys::joined({own_keys(), keys::pod_keys()}),
+                    spark_supplements()},
       .setting_effects = &setting_effects(),
       .fidelity = {{.model = "spark",
                     .version = "Spark 4.0.0",
