@@ -22,7 +22,8 @@ constexpr std::string_view kLeaveOut = "Leave this resource out";
 constexpr KnownApi kKnownApis[] = {
     {"Deployment", "apps/v1 apps/v1beta2 apps/v1beta1 extensions/v1beta1", kGiveConfiguration},
     {"StatefulSet",
-     "apps/v1 apps/v1beta2 apps/v1beta1 apps.kruise.io/v1beta1 apps.kruise.io/v1alpha1 apps.pingcap.com/v1",
+     "apps/v1 apps/v1beta2 apps/v1beta1 apps.kruise.io/v1beta1 apps.kruise.io/v1alpha1 apps.pingcap.com/v1 "
+     "apps.pingcap.com/v1alpha1",
      kGiveConfiguration},
     {"DeploymentConfig", "apps.openshift.io/v1 v1", kGiveConfiguration},
     {"Rollout", "argoproj.io/v1alpha1", "Give the Deployment instead"},
