@@ -57,7 +57,10 @@ WINDOWS = """job:
 workload: {rate: 20/s, duration: 30s, out_of_order: 5s}
 """
 SLOW_STORE = "cluster: {object_store: {per_client: 10MB/s}}\n"
-TASKS = "workload: {rate: 20/min, duration: 2min}\ncelery: {task: {duration: 15s}}\ncluster: {workers: {concurrency: 4}}\n"
+TASKS = """cluster: {workers: {concurrency: 4}}
+workload: {rate: 20/min, duration: 2min}
+celery: {task: {duration: 15s}}
+"""
 CRASH = "faults: [{at: 35s, kill: worker-1, restart_after: 30s}]\n"
 QUICK_CRASH = CRASH.replace("30s", "5s")
 DEPLOY = "faults: [{at: 35s, rolling_deploy: {nodes: workers, downtime: 5s}}]\n"
@@ -120,7 +123,7 @@ def ids_in_source():
     fields = re.findall(r"\.id = ([^\n]*)", "".join(path.read_text() for path in SOURCES.rglob("*.cc")
                                                      if "RemedyList" in path.read_text()))
     constants = dict(re.findall(r'(k\w+Remedy) = ("[^"]+")', (SOURCES.parent / "scenarios/remedies.h").read_text()))
-    fields = [constants.get(name[0], field) if (name := re.findall(r"k\w+Remedy", field)) else field for field in fields]
+    fields = [re.sub(r"k\w+Remedy", lambda name: constants[name[0]], field) for field in fields]
     return {name for field in fields for name in re.findall(r'"([a-z-]+)(?:\{\})?"', field)}
 
 
@@ -179,8 +182,8 @@ class Pasting(Linked):
                         continue
                     # The job and what its code does are the scenario's own, and no file can change them.
                     own = [one for one in remedy["settings"] if re.match(r"job\.sinks\.|consumer\.await_sends", one)]
-                    after = self.simulate((system, pasted), job, *own)
-                    self.assertEqual(after["digest"], self.simulate((system, files), job, *remedy["settings"])["digest"])
+                    self.assertEqual(self.simulate((system, pasted), job, *own)["digest"],
+                                     self.simulate((system, files), job, *remedy["settings"])["digest"])
         self.assertEqual(seen, ids_in_source() - WITHOUT_FILES)
 
     def test_a_spare_task_manager_is_spare_also_where_replicas_set_the_parallelism(self):
@@ -243,8 +246,8 @@ class Answering(Linked):
                                               ["engine.checkpoint.min_pause"])
         causes = {phase["activity"]: phase["decided_by"] for phase in run["time_spent"]}
         self.assertEqual(causes["replaying input"], "`execution.checkpointing.min-pause` = 4min")
-        self.assert_first_remedy_passes(real, COPY.replace("90s", "6min") + "expect: {output_gap: 1min}\n", "output-gap",
-                                        ["engine.checkpoint.min_pause"])
+        steady = COPY.replace("90s", "6min") + "expect: {output_gap: 1min}\n"
+        self.assert_first_remedy_passes(real, steady, "output-gap", ["engine.checkpoint.min_pause"])
 
     def test_a_redelivery_timeout_is_raised_only_if_it_caused_a_second_start(self):
         system, files = celery("CELERY_TASK_ACKS_LATE = True\n")
