@@ -13,6 +13,7 @@
 #include "scenarios/remedies.h"
 #include "scenarios/run/explanation.h"
 #include "scenarios/text/reader.h"
+#include "scenarios/time_limits.h"
 
 namespace wavetank::cli {
 namespace {

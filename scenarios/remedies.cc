@@ -7,6 +7,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "scenarios/time_limits.h"
+
 namespace wavetank::scenarios {
 namespace {
 

@@ -40,17 +40,12 @@ bool changes_key(const Remedy& remedy, std::string_view key);
 /// Whether a violated check of `run` blames a setting that `remedy` changes.
 bool is_named_by_a_check(const Remedy& remedy, const RunResult& run);
 
-/// Whether `invariant` checks a limit on the recovery time, the output gap or the latency.
-bool is_time_limit(std::string_view invariant);
-/// Whether a shorter `figure` can help with a limit that `run` violates. In a run without violations, every figure can.
-bool bears_on_failure(const RunResult& run, Remedy::Figure figure);
-
 /// The recovery time, unless there was no recovery or the run violates only limits on its output.
 Remedy::Figure deciding_figure(const RunResult& run);
 
-/// Puts first the remedies that a check names and those for wrong results, in their given order, then those that
-/// shorten the deciding figure, and last the others. Within the last two groups the largest gain comes first: the
-/// simulated one if there is a trial, and else the estimate.
+/// Puts first the remedies that a check names, then those for wrong results, then those that shorten the deciding
+/// figure, and last the others. Within the last two groups the largest gain comes first: the simulated one if there is
+/// a trial, and else the estimate.
 void sort_remedies(const RunResult& run, std::vector<Remedy>& remedies);
 
 /// Makes the best remedy that saves time the advice of each violated time limit that has no diagnosis of its own.

@@ -6,6 +6,8 @@
 
 #include <algorithm>
 
+#include "scenarios/time_limits.h"
+
 namespace wavetank::systems {
 namespace {
 

@@ -10,6 +10,7 @@
 #include "scenarios/remedies.h"
 #include "scenarios/text/roster.h"
 #include "systems/advice/linked_lines.h"
+#include "systems/keys/alternatives.h"
 
 namespace wavetank::systems {
 namespace {

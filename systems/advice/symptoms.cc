@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "scenarios/remedies.h"
+#include "scenarios/time_limits.h"
 
 namespace wavetank::systems {
 

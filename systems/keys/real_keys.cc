@@ -10,6 +10,7 @@
 #include <cstdio>
 #include <cstdlib>
 
+#include "systems/keys/alternatives.h"
 #include "wavetank/option.h"
 
 namespace wavetank::keys {
