@@ -108,6 +108,19 @@ constexpr std::string_view kFieldInstruction = "# Set spec.";
 
 bool changes_the_file(const std::string& line) { return !line.starts_with('#') || line.starts_with(kFieldInstruction); }
 
+/// Whether `line` tells the user that the other lines alone do not give the setting.
+bool admits_a_difference(const std::string& line) {
+  return line.starts_with('#') &&
+         mentions_any(line, {"commitSync() before", "Call setParallelism", "amounts to", "rounded"});
+}
+
+/// False if the system ignores `key`, or if its real key needs another setting.
+bool has_effect(const scenarios::Scenario& scenario, std::string_view key) {
+  const bool has_real_key = !keys::real_name(systems::traits_of(scenario).real_keys, key).empty();
+  return scenarios::why_ignored(scenario, key).empty() &&
+         (!has_real_key || !systems::ScenarioSettings(scenario).real_name(key).empty());
+}
+
 std::string with_pasted_line(std::string text, const std::string& line) {
   if (line.starts_with(kFieldInstruction)) {
     const std::string field = line.substr(line.rfind('.') + 1);
@@ -131,8 +144,14 @@ PastedLines other_values_of(const scenarios::Field& field, const std::string& cu
   return values;
 }
 
-/// All that decides a run and its verdict.
-std::string simulated_text(scenarios::Scenario scenario) {
+/// All that decides a run and its verdict. The settings that `changed` switches on or off are left out, because the
+/// pasted file gives them the real system's defaults.
+std::string simulated_text(scenarios::Scenario scenario, std::string_view changed) {
+  const scenarios::Scenario unchanged(scenario.system.kind());
+  const systems::ScenarioSettings defaults(unchanged);
+  for (const keys::RealKey& row : systems::traits_of(scenario).real_keys.keys)
+    if (scenarios::key_of_setting(row.when) == changed)
+      systems::change_setting(scenario, fmt::format("{}={}", row.ours, defaults.text(row.ours)));
   scenario.guessed.clear();
   scenario.not_simulated.clear();
   for (std::string& setting : scenario.unresolved) setting.erase(std::min(setting.find(' '), setting.size()));
@@ -165,16 +184,17 @@ class PastedLinesTest : public testing::TestWithParam<LinkedExample> {
   bool check(const std::string& setting, const scenarios::Scenario& before, const Printer& print) const {
     if (std::ranges::none_of(print(setting, before, before), changes_the_file)) return false;
     const scenarios::ReadResult set = read(GetParam().text, {setting});
-    if (!set.scenario || !scenarios::why_ignored(*set.scenario, scenarios::key_of_setting(setting)).empty())
-      return false;
+    const std::string_view key = scenarios::key_of_setting(setting);
+    if (!set.scenario || !has_effect(*set.scenario, key)) return false;
     const PastedLines lines = print(setting, before, *set.scenario);
+    if (std::ranges::none_of(lines, changes_the_file) || std::ranges::any_of(lines, admits_a_difference)) return false;
     std::string text = GetParam().text;
     for (const std::string& line : lines) text = with_pasted_line(text, line);
     const scenarios::ReadResult pasted = read(text, {});
     SCOPED_TRACE(fmt::format("{}\n{}", setting, fmt::join(lines, "\n")));
     EXPECT_TRUE(pasted.scenario) << scenarios::render(pasted.problems);
     if (pasted.scenario) {
-      EXPECT_EQ(simulated_text(*pasted.scenario), simulated_text(*set.scenario));
+      EXPECT_EQ(simulated_text(*pasted.scenario, key), simulated_text(*set.scenario, key));
     }
     return true;
   }
