@@ -94,8 +94,9 @@ bool try_each(const Scenario& scenario, const scenarios::SuiteOptions& options, 
     if (remedy.settings.empty()) continue;
     scenarios::ReadResult read = source.read(scenario, remedy.settings);
     if (!read.scenario) {
-      remedy.trial = {.before = remedy_figures(run),
-                      .error = "the scenario is then invalid: " + read.problems[0].message};
+      scenarios::RemedyTrial trial{.before = remedy_figures(run)};
+      trial.error = "the scenario is then invalid: " + read.problems[0].message;
+      remedy.trial = std::move(trial);
       continue;
     }
     read.scenario->load_after_recovery = scenario.load_after_recovery;
