@@ -172,8 +172,10 @@ void RemedyList::add_answers(const Finding& violation, std::vector<Remedy>& reme
     add_once(named->remedy, remedies);
   else if (is_diagnosed(violation))
     add_once(diagnosed_remedy(violation), remedies);
+  // Saving time does nothing for a recovery that never ends.
   for (const Entry& entry : entries_)
-    if (entry.helps_with(violation)) add_once(entry.remedy, remedies);
+    if (entry.helps_with(violation) && (entry.remedy.shortens == Remedy::Figure::kNone || phases_are_known()))
+      add_once(entry.remedy, remedies);
 }
 
 std::vector<Remedy> RemedyList::ranked() const {
