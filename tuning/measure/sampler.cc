@@ -55,6 +55,8 @@ PlainRun run_in(const scenarios::ChildEnding& ending) {
 
 }  // namespace
 
+size_t fault_free_runs_for(size_t failures) { return std::min<size_t>((failures + 1) / 2, 9); }
+
 Sample Sampler::read(const std::vector<std::string>& choice, bool own_faults) {
   std::vector<std::string> settings = options_.settings;
   if (!own_faults) settings.emplace_back("faults=[]");
@@ -115,6 +117,8 @@ RunRequest Sampler::failure_request(const Sample& sample) const {
   const Duration known =
       sample.failures.empty() ? sample.expected_recovery : from_seconds(sample.value("recovery_time.p90"));
   request.recovery = known > 0_s ? known * 5 / 4 : 2 * (outage + request.checkpoint) + request.cycle;
+  for (const std::vector<RunFigures>* runs : {&sample.figures.failures, &sample.figures.other_failures})
+    request.gap = std::max(request.gap, from_seconds(quantile(figure_of(*runs, &RunFigures::output_gap), 1)));
   request.patience = 8 * (outage + request.cycle + 2 * request.checkpoint + 30_s);
   for (const Limit& limit : plan_.limits)
     if (limit.larger().constant() && limit.smaller().unit() == Unit::kSeconds)
@@ -158,9 +162,10 @@ bool Sampler::add_runs(const std::vector<Sample*>& samples, size_t count, bool f
       Planned& one = planned.emplace_back(Planned{sample, request.number});
       experiments.push_back(
           {&sample->scenario(),
-           fmt::format("{} {} {} {} {} {} {} {} {} {} {}", fmt::join(sample->subject->settings, " "), failure,
+           fmt::format("{} {} {} {} {} {} {} {} {} {} {} {}", fmt::join(sample->subject->settings, " "), failure,
                        request.seed, request.number, stretch, request.cycle.ns, request.checkpoint.ns,
-                       request.recovery.ns, request.patience.ns, request.needs_output, request.backfill),
+                       request.recovery.ns, request.gap.ns, request.patience.ns, request.needs_output,
+                       request.backfill),
            [sample, request, failure] {
              return encode((failure ? run_with_failure : run_fault_free)(*sample->subject, request));
            },
@@ -183,6 +188,10 @@ bool Sampler::add_fault_free(const std::vector<Sample*>& samples, size_t count, 
 
 bool Sampler::add_failures(const std::vector<Sample*>& samples, size_t count) {
   return add_runs(samples, count, true, 1);
+}
+
+bool Sampler::measure(const std::vector<Sample*>& samples, size_t failures) {
+  return add_fault_free(samples, fault_free_runs_for(failures)) && add_failures(samples, failures);
 }
 
 }  // namespace wavetank::tuning
