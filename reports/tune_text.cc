@@ -132,9 +132,9 @@ std::string sensitivity_case(const SensitivityRow& row) {
 std::vector<std::vector<std::string>> confirmation_table(const Tuning& tuning) {
   if (!was_measured_again(tuning) || !tuning.current) return {};
   static constexpr std::pair<const char*, const char*> kRows[] = {{"output gap", "output_gap"},
-                                                                  {"mean recovery", "recovery_time.mean"},
-                                                                  {"longest recovery", "recovery_time.max"},
-                                                                  {"mean restore", "recovery.restore"},
+                                                                  {"recovery mean", "recovery_time.mean"},
+                                                                  {"recovery max", "recovery_time.max"},
+                                                                  {"restore mean", "recovery.restore"},
                                                                   {"fault-free latency p99", "latency.p99"},
                                                                   {"checkpoint overhead", "overhead"},
                                                                   {"capacity lost", "capacity_lost"}};

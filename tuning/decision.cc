@@ -5,6 +5,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <cmath>
 
 #include "env/counted.h"
 #include "tuning/assessment.h"
@@ -40,7 +41,14 @@ class Decider {
  private:
   std::string stop_reason() const { return tuning_.interrupted ? "The tuning was interrupted" : "The budget ended"; }
   const char* limits() const { return plan_.limits.size() == 1 ? "the limit" : "the limits"; }
-  std::string limit_texts() const { return fmt::format("{}", fmt::join(tuning_.limits, " and ")); }
+  /// The limits that rule out some candidate; all of them if none does.
+  std::string limit_texts() const {
+    std::vector<std::string> texts;
+    for (size_t index = 0; index < tuning_.limits.size(); ++index)
+      if (std::ranges::any_of(tuning_.candidates, [&](const Candidate& one) { return rules_out(one.limits[index]); }))
+        texts.push_back(tuning_.limits[index]);
+    return fmt::format("{}", fmt::join(texts.empty() ? tuning_.limits : texts, " and "));
+  }
   std::string label(const Candidate& candidate) const { return fmt::format("{}", fmt::join(candidate.values, " / ")); }
 
   /// Why the recommendation is not decided; empty if it is.
@@ -82,20 +90,30 @@ class Decider {
   }
 
   std::string why_longest() const {
-    return fmt::format("{} is the longest value tried that meets {} with a margin, in {} with new seeds.",
-                       label(chosen_), limits(), counted(chosen_.failures, "failure"));
+    return fmt::format("{} is the longest value tried that meets {} with a margin, in {}.", label(chosen_), limits(),
+                       counted(chosen_.failures, "failure"));
   }
 
   std::string why_best() const {
     const std::string objective = figure_name(tuning_.objective);
-    const std::string within = plan_.limits.empty() ? "" : fmt::format(" within {}", limits());
+    const std::string within = options_.limits.empty() ? "" : fmt::format(" within {}", limits());
     if (current_is_better(plan_, tuning_))
       return fmt::format("{} has the lowest {} of the candidates{}, but the current setting is better still.",
                          label(chosen_), objective, within);
     if (chosen_.current)
       return fmt::format("No candidate{} lowers the {} by more than {:.0f} %.", within, objective, 100 * kTieShare);
-    return fmt::format("{} has the lowest {}{}; {} with new seeds confirmed it.", label(chosen_), objective, within,
-                       counted(chosen_.failures, "failure"));
+    const bool tied = std::ranges::any_of(tuning_.candidates, &Candidate::indistinguishable);
+    const std::string lead =
+        fmt::format("{} {} the lowest {}{}", label(chosen_), tied ? "tied for" : "had", objective, within);
+    const std::string failures = counted(chosen_.failures, "failure");
+    const auto looks_better = [&](const Candidate& other) {
+      return other.fate == Candidate::Fate::kMeasured &&
+             other.objective.value < chosen_.objective.value - kTieShare * std::abs(chosen_.objective.value);
+    };
+    if (std::ranges::none_of(tuning_.candidates, looks_better))
+      return fmt::format("{}; {} with new seeds confirmed it.", lead, failures);
+    return fmt::format("{} in the search. Its row shows {} with new seeds, which were harder than those of the search.",
+                       lead, failures);
   }
 
   Decision undecided(std::string headline, std::vector<std::string> reasons) const {

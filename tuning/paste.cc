@@ -116,13 +116,14 @@ std::string real_key_of(const scenarios::Scenario& scenario, std::string_view ke
 }
 
 std::string user_setting(const TunePlan& plan, const Candidate& candidate) {
+  const keys::RealContext context{systems::ScenarioSettings(plan.base).model().version};
   std::vector<std::string> parts;
   for (size_t index = 0; index < plan.parameters.size(); ++index) {
     const Parameter& parameter = plan.parameters[index].parameter;
     const std::string& value = candidate.values[index];
     const std::optional<keys::RealSetting> real =
-        parameter.user_key.empty() ? std::nullopt : keys::to_real(plan.base.system.kind().name, parameter.key, value);
-    parts.push_back(fmt::format("{}: {}", real ? parameter.user_key : parameter.key, real ? real->value : value));
+        keys::to_real(plan.base.system.kind().name, parameter.key, value, context);
+    parts.push_back(real && !parameter.user_key.empty() ? real->line : fmt::format("{}: {}", parameter.key, value));
   }
   return fmt::format("{}", fmt::join(parts, ", "));
 }

@@ -48,7 +48,7 @@ class TuneDecision(unittest.TestCase):
 
     def follow(self, lines, status):
         (command,) = (line for line in lines if " tune job.yaml " in line)
-        return self.execute(shlex.split(command), status)
+        return self.execute([BINARY, *shlex.split(command)[1:]], status)
 
     def tried(self, tuning):
         return {one["values"][0]: one for one in tuning["candidates"] if one["runs"] > 0}
@@ -86,7 +86,7 @@ class TuneDecision(unittest.TestCase):
     def test_a_limit_just_above_the_downtime_is_not_ruled_out(self):
         _, tuning = self.longest("output_gap < 10s", status=1)
         shortest = self.tried(tuning)["1s"]["limits"][0]["value"]
-        _, tuning = self.longest(f"output_gap < {1.25 * shortest}s", status=0)
+        _, tuning = self.longest(f"output_gap < {1.25 * shortest:.1f}s", status=0)
         self.assertLess(tuning["recommendation"]["fresh"]["positions"][0], 10)
 
     def test_a_mean_is_not_rejected_for_the_worst_phase_alone(self):
@@ -94,12 +94,12 @@ class TuneDecision(unittest.TestCase):
         _, tuning = self.longest("output_gap.mean < 1h", *only, status=0)
         worst, mean = (one["limits"][0]["value"] for one in (tuning["candidates"][0], tuning["recommendation"]["fresh"]))
         self.assertGreater(worst, 1.15 * mean)
-        self.longest(f"output_gap.mean < {0.98 * worst}s", *only, status=0)
+        self.longest(f"output_gap.mean < {0.98 * worst:.1f}s", *only, status=0)
 
     def test_a_margin_within_the_spread_is_decided_by_a_wider_limit(self):
         only = "--param", f"{KEY}=30s"
         _, tuning = self.longest("output_gap < 1h", *only, status=0)
-        limit = f"output_gap < {tuning['recommendation']['fresh']['limits'][0]['value'] + 1}s"
+        limit = f"output_gap < {tuning['recommendation']['fresh']['limits'][0]['value'] + 1:.1f}s"
         lines, tuning = self.longest(limit, *only, status=6)
         self.assertEqual(tuning["candidates"][0]["failures"], 9)
         self.follow(lines, status=0)

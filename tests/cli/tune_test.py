@@ -79,7 +79,7 @@ class Tune(unittest.TestCase):
         self.assertEqual(first, tuning)
         self.assertEqual((tuning["date"], tuning["wall_time_ns"]), ("2026-03-01 14:05 UTC", 0))
         self.assertIn(f"execution.checkpointing.interval: {self.chosen(tuning)['values'][0]}", done.stdout)
-        self.assertLessEqual(max(len(line) for line in done.stdout.splitlines() if " --seed " not in line), 100)
+        self.assertLessEqual(max(map(len, self.wavetank("report", "t.json").stdout.splitlines())), 100)
         again = self.wavetank("report", "t.json", "-v", "-o", "t.html")
         self.assertEqual((again.returncode, again.stdout), (0, done.stdout), again.stderr)
         self.assertIn(tuning["recommendation"]["words"][0].split(":")[0], (self.folder / "t.html").read_text())

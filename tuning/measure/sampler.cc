@@ -5,6 +5,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <cmath>
 #include <deque>
 
 #include "scenarios/suite/failure_model.h"
@@ -102,7 +103,6 @@ Sample Sampler::sample_of(RunSubject subject) {
     sample.figures.mean_phase = mean_of(phases);
   }
   sample.figures.pause_rate = pause_failover_rate(scenario);
-  if (barrier::is_barrier(scenario)) sample.figures.load = load_of(scenario);
   sample.figures.input_rate = input_rate(scenario);
   return sample;
 }
@@ -131,6 +131,8 @@ void Sampler::append(Sample& sample, PlainRun run, bool failure) {
   RunFigures figures = failure ? failure_figures(scenario, run.result, options_.backfill)
                                : fault_free_figures(scenario, run.result, steady_span(*sample.subject, run.input));
   if (options_.backfill) figures.throughput = 1;
+  // The load needs a pilot, which takes up to seconds for a long interval, and most candidates never get a run.
+  if (barrier::is_barrier(scenario) && std::isnan(sample.figures.load)) sample.figures.load = load_of(scenario);
   (failure ? sample.figures.failures : sample.figures.fault_free).push_back(figures);
   work_ += run.work;
   run.result.progress = std::vector<scenarios::ProgressSample>();
