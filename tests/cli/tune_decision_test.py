@@ -92,7 +92,8 @@ class TuneDecision(unittest.TestCase):
     def test_a_mean_is_not_rejected_for_the_worst_phase_alone(self):
         only = "--param", f"{KEY}=30s"
         _, tuning = self.longest("output_gap.mean < 1h", *only, status=0)
-        worst, mean = (one["limits"][0]["value"] for one in (tuning["candidates"][0], tuning["recommendation"]["fresh"]))
+        worst = tuning["candidates"][0]["limits"][0]["value"]
+        mean = tuning["recommendation"]["fresh"]["limits"][0]["value"]
         self.assertGreater(worst, 1.15 * mean)
         self.longest(f"output_gap.mean < {0.98 * worst:.1f}s", *only, status=0)
 

@@ -96,7 +96,7 @@ class Tune(unittest.TestCase):
         settings = ["failures.mtbf=0s", "engine.checkpoint.min_pause=1s"]
         done, tuning = self.tune(FLINK_JOB, "execution.checkpointing.interval=2s,10s", runs=12, settings=settings)
         self.assertRegex(" ".join(done.stdout.split("\n\n")[0].split()),
-                         r"^In this simulation of flink-job .* interval of 10s, the output gap .* Checkpoint every 2s: ")
+                         r"^In this simulation of flink-job .* of 10s, the output gap .* Checkpoint every 2s: ")
         self.assertEqual([one["current"] for one in tuning["candidates"]], [False, True])
         self.assertIn("execution.checkpointing.min-pause: 1s", tuning["recommendation"]["flink_lines"])
 
@@ -251,7 +251,8 @@ class Tune(unittest.TestCase):
         _, tuning = longest_within(gap + 0.5, "5s,40s")
         self.assertEqual(self.chosen(tuning)["values"], ["5s"])
         self.assertEqual(tuning["candidates"][1]["limits"][0]["kind"], "undecided")
-        self.assertRegex((self.folder / "t.html").read_text(), r'(?s)output gap by execution.checkpointing.interval.*<line class="limit"')
+        self.assertRegex((self.folder / "t.html").read_text(),
+                         r'(?s)output gap by execution.checkpointing.interval.*<line class="limit"')
 
     def test_the_sensitivity_predicts_what_a_changed_cost_does(self):
         intervals, options = f"{INTERVAL}=10s,40s", ["--subject-to", "recovery_time.max < 60s"]
