@@ -37,7 +37,7 @@ struct DiskNotice {
   DiskOperation operation = DiskOperation::kAppend;
   uint32_t label = 0;
   pid_t thread = 0;     ///< that waits for answer_disk()
-  uint64_t bytes = 0;   ///< that were lost; 0: the file's new name was lost
+  uint64_t bytes = 0;   ///< that were lost; 0: `operation` was undone
   Duration age = {};    ///< of the first lost change
   char file[224] = {};  ///< relative to kRunFolder, if it is in there
 };
@@ -50,7 +50,8 @@ inline void answer_disk(pid_t thread, int error) { ::syscall(kControlCall, Contr
 /// From now on, writes the node's DiskNotices to a pipe that does not block. With Options::disk_faults, the node's
 /// later changes in kRunFolder are durable only once they are synced.
 inline void watch_disk(int pipe, uint32_t label) { ::syscall(kControlCall, Control::kWatchDisk, pipe, label); }
-/// Kills the node's programs, drops its connections without a packet, and undoes what is not durable.
+/// Kills the node's programs, drops its connections without a packet, undoes what is not durable, and restarts its
+/// monotonic clocks.
 inline void power_off() { ::syscall(kControlCall, Control::kPowerOff); }
 /// Whether each operation on the watched disk first sends a DiskNotice::kAsks. Needs Options::disk_faults.
 inline void ask_first(bool asks) { ::syscall(kControlCall, Control::kAskFirst, asks ? 1 : 0); }

@@ -1,6 +1,8 @@
 // StepLog: digests the steps of a run, and keeps them on request.
 #pragma once
 
+#include <algorithm>
+#include <set>
 #include <string>
 #include <utility>
 
@@ -25,7 +27,18 @@ class StepLog {
     if (keep_) trace_.steps.push_back(step);
   }
 
+  /// Only a program's first use of each call is kept.
+  void add_unknown_call(UnknownCall call) {
+    if (std::ranges::none_of(trace_.unknown_calls, [&](const UnknownCall& each) {
+          return each.name == call.name && each.program == call.program;
+        }))
+      trace_.unknown_calls.push_back(std::move(call));
+  }
+
+  void add_host_file(std::string path) { host_files_.insert(std::move(path)); }
+
   Trace finish() {
+    trace_.host_files.assign(host_files_.begin(), host_files_.end());
     trace_.digest = to_string(digest_.digest());
     if (!keep_) trace_.names.clear();
     return std::move(trace_);
@@ -35,6 +48,7 @@ class StepLog {
   bool keep_;
   sim::TraceDigest digest_{false, std::nullopt};
   Trace trace_;
+  std::set<std::string> host_files_;
 };
 
 }  // namespace wavetank::supervisor

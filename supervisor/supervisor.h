@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -18,8 +19,11 @@ inline constexpr const char* kRunFolder = "/dev/shm/run";
 struct Options {
   uint64_t seed = 1;
   bool keep_steps = false;
-  Duration spin_limit = 30_s;  ///< CPU time that a thread may use between two system calls
-  bool disk_faults = false;    ///< every operation on a watched disk is followed, which takes time
+  Duration spin_limit = 30_s;                ///< CPU time that a thread may use between two system calls
+  bool disk_faults = false;                  ///< every operation on a watched disk is followed, which takes time
+  uint64_t folder_size = uint64_t{4} << 30;  ///< the bytes that kRunFolder may hold
+  std::optional<Duration> first_day = {};    ///< the Unix time of a midnight; the default is 15 January 2027
+  bool list_files = false;                   ///< fills Trace::host_files
 };
 
 struct Outcome {

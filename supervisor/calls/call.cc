@@ -2,6 +2,7 @@
 #include "supervisor/calls/call.h"
 
 #include <fcntl.h>
+#include <sys/syscall.h>
 
 namespace wavetank::supervisor {
 namespace {
@@ -27,6 +28,20 @@ long Call::perform_with(size_t index, uint64_t value) const {
   std::array<uint64_t, 6> changed = args;
   changed[index] = value;
   return thread.perform(number, changed);
+}
+
+Next Call::restart_after_signal() const {
+  constexpr long kRestartIfAsked = -512;  // ERESTARTSYS, which the kernel acts on when it delivers the signal
+  thread.perform(SYS_getpid, args);
+  thread.registers.rax = kRestartIfAsked;
+  thread.store_registers();
+  return Next::kResume;
+}
+
+Next Call::answer_unknown(const std::string& name) const {
+  if (!process().is_harness)
+    kernel.steps.add_unknown_call({(now() - Time{} + kernel.epoch) / 1_ms, process().program, name});
+  return answer(-ENOSYS);
 }
 
 void Call::refuse(std::string_view feature) const {

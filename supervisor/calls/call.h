@@ -41,6 +41,10 @@ struct Call {
   long perform() const { return thread.perform(number, args); }
   /// Performs the call with one argument replaced.
   long perform_with(size_t index, uint64_t value) const;
+  /// For a wait that a signal has interrupted: the call fails with EINTR, or begins again if the handler asks for that.
+  Next restart_after_signal() const;
+  /// Answers ENOSYS, and notes the call in the trace.
+  Next answer_unknown(const std::string& name) const;
   /// Ends the run.
   [[noreturn]] void refuse(std::string_view feature) const;
 

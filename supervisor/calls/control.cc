@@ -21,9 +21,12 @@ void share_open_files(Kernel& kernel, const Process& process) {
       kernel.cache.share(process.machine->node, path, status.st_ino);
 }
 
-void cut_power(Kernel& kernel, const Machine& machine) {
+void cut_power(Kernel& kernel, Machine& machine) {
   constexpr size_t kMostReported = 100;
+  constexpr Duration kBootTime = 20_s;
   kernel.tcp.forget_connections(machine.node);
+  machine.uptime = kBootTime - (kernel.timeline.now() - Time{});
+  ++machine.boots;
   for (const auto& [pid, process] : std::map(kernel.processes))
     if (process->machine == &machine && !process->threads.empty()) {
       ::kill(pid, SIGKILL);
@@ -33,7 +36,11 @@ void cut_power(Kernel& kernel, const Machine& machine) {
   std::vector<PageCache::Loss> losses = kernel.cache.power_off(machine.node);
   losses.resize(std::min(losses.size(), kMostReported));
   for (const PageCache::Loss& loss : losses)
-    notify(kernel, machine, {.kind = DiskNotice::kLost, .bytes = loss.bytes, .age = kernel.timeline.now() - loss.since},
+    notify(kernel, machine,
+           {.kind = DiskNotice::kLost,
+            .operation = loss.operation,
+            .bytes = loss.bytes,
+            .age = kernel.timeline.now() - loss.since},
            loss.path);
 }
 
@@ -106,6 +113,7 @@ Next on_control(const Call& call) {
       break;
     case Control::kAskFirst:
       machine.asks = call.integer(1) != 0;
+      machine.filled.clear();
       break;
     case Control::kAnswer:
       pass_answer(kernel, call.integer(1), call.integer(2));

@@ -48,6 +48,8 @@ const FileCall* find_file_call(long number) {
                                               {SYS_linkat, {kLink, 2, 3}},
                                               {SYS_symlink, {kLink, -1, 1}},
                                               {SYS_symlinkat, {kLink, 1, 2}},
+                                              {SYS_mknod, {kLink, -1, 0}},
+                                              {SYS_mknodat, {kLink, 0, 1}},
                                               {SYS_rename, {kRename, -1, 0}},
                                               {SYS_renameat, {kRename, 0, 1}},
                                               {SYS_renameat2, {kRename, 0, 1}},
@@ -144,7 +146,21 @@ FileWrite write_of(const Call& call, const DiskFile& file) {
           (flags & O_DSYNC) != 0};
 }
 
-/// Returns nothing once the harness has allowed the operation. Overwriting needs no free space.
+/// Whether a write gets through on a full disk. Overwriting needs no free space. As in write(2), the write during
+/// which the disk becomes full can transfer a part, which happens to a file at most once in each fault.
+bool fit_write(const Call& call, const DiskFile& file, CallState& next) {
+  const FileWrite write = write_of(call, file);
+  if (write.to <= file.status.st_size) return true;
+  Random& random = call.kernel.scheduler.random();
+  const off_t least = std::max<off_t>(file.status.st_size - write.from, 1);
+  const off_t size = write.to - write.from;
+  if (!call.process().machine->filled.insert(file.status.st_ino).second || least >= size || random.below(2) == 0)
+    return false;
+  next.write_limit = least + random.below(size - least);
+  return true;
+}
+
+/// Returns nothing once the harness has allowed the operation.
 std::optional<Next> ask_harness(const Call& call, DiskOperation operation, const DiskFile& file) {
   CallState& state = call.thread.call;
   const Machine& machine = *call.process().machine;
@@ -153,53 +169,85 @@ std::optional<Next> ask_harness(const Call& call, DiskOperation operation, const
                           {.kind = DiskNotice::kAsks, .operation = operation, .thread = call.thread.tid}, file.path);
   if (!state.asking) return std::nullopt;
   if (!state.disk_error) return Next::kWait;
+  CallState next;  // the handler has yet to make its first attempt
   const bool fits = *state.disk_error == ENOSPC && find_file_call(call.number)->verb == FileVerb::kWrite &&
-                    write_of(call, file).to <= file.status.st_size;
+                    fit_write(call, file, next);
   if (*state.disk_error != 0 && !fits) return call.answer(-*state.disk_error);
-  state = {};  // the handler has yet to make its first attempt
+  state = std::move(next);
   return std::nullopt;
 }
 
-void track_write(const Call& call, const DiskFile& file) {
+Next track_write(const Call& call, Handler* handler, const DiskFile& file) {
   const uint32_t node = call.process().machine->node;
   const FileWrite write = write_of(call, file);
-  write.synced ? call.kernel.cache.sync(node, file.status.st_ino)
-               : call.kernel.cache.write(node, file.link, write.from, write.to);
+  call.kernel.cache.write(node, file.link, write.from, write.to);
+  if (write.synced) call.kernel.cache.sync(node, file.status.st_ino);
+  return handler(call);
 }
 
+/// For fallocate(), truncate() and an open() that truncates. Their handlers perform them.
+Next track_resize(const Call& call, Handler* handler, FileVerb verb, const DiskFile& file) {
+  PageCache& cache = call.kernel.cache;
+  const uint32_t node = call.process().machine->node;
+  const off_t size = file.status.st_size;
+  if (call.number == SYS_fallocate) {
+    const auto end = static_cast<off_t>(call.args[2] + call.args[3]);
+    const bool erases = (call.args[1] & ~FALLOC_FL_KEEP_SIZE) != 0;
+    cache.write(node, file.link, erases ? static_cast<off_t>(call.args[2]) : end, end);
+    return handler(call);
+  }
+  const off_t length = verb == FileVerb::kOpen ? 0 : static_cast<off_t>(call.args[1]);
+  cache.resize(node, file.link, length);
+  const Next next = handler(call);
+  if (struct stat after{}; ::stat(file.link.c_str(), &after) == 0 && after.st_size < size)
+    cache.truncate(node, file.path, file.link);
+  return next;
+}
+
+/// A file that moves to or from remote storage is durable there.
 Next track_rename(const Call& call, Handler* handler, const DiskFile& from, const DiskFile& to) {
   PageCache& cache = call.kernel.cache;
   const Machine& machine = *call.process().machine;
   cache.share(machine.node, to.path, 0);
-  const std::string replaced = to.exists() ? cache.preserve(to.path) : "";
+  const bool followed = machine.label && is_on_disk(from.path) && is_on_disk(to.path);
+  const bool exchanges = call.number == SYS_renameat2 && (call.args[4] & RENAME_EXCHANGE) != 0;
+  const PageCache::Preserved replaced = followed && !exchanges ? cache.preserve(to.path) : PageCache::Preserved();
   const Next next = handler(call);
-  const ino_t left = file_at(from.path).status.st_ino;
-  if (left == 0 && machine.label && is_on_disk(from.path) && is_on_disk(to.path) && to.exists() != replaced.empty()) {
-    cache.add_name(machine.node, to.path, from.path, replaced);
-  } else {
-    ::unlink(replaced.c_str());
-    if (left != from.status.st_ino) cache.sync(machine.node);
+  const bool moved = file_at(from.path).status.st_ino != from.status.st_ino;
+  if (moved && followed) {
+    cache.change_name(machine.node, {DiskOperation::kRename, to.path, from.path, replaced, exchanges});
+    return next;
   }
+  cache.release(replaced);
+  if (moved) cache.sync(machine.node, from.status.st_ino);
   return next;
 }
 
-/// A change that the cache cannot undo, such as a deletion, is durable at once, and so are the names before it.
+Next track_removal(const Call& call, Handler* handler, const DiskFile& file) {
+  PageCache& cache = call.kernel.cache;
+  const PageCache::Preserved removed = cache.preserve(file.path);
+  const Next next = handler(call);
+  if (file_at(file.path).exists())
+    cache.release(removed);
+  else
+    cache.change_name(call.process().machine->node, {DiskOperation::kRemove, file.path, {}, removed});
+  return next;
+}
+
+/// What the harness changes, or a node before its disk is watched, is durable at once.
 Next track_change(const Call& call, Handler* handler, FileVerb verb, const DiskFile& file) {
   PageCache& cache = call.kernel.cache;
   const Machine& machine = *call.process().machine;
-  const bool grows = verb == FileVerb::kResize &&
-                     (call.number == SYS_fallocate ? (call.args[1] & ~FALLOC_FL_KEEP_SIZE) == 0
-                                                   : static_cast<off_t>(call.args[1]) >= file.status.st_size);
-  const Next next = handler(call);  // it performs a creation, but leaves a write to the kernel
-  if (next == Next::kWait) return next;
-  if (machine.label && verb == FileVerb::kWrite)
-    track_write(call, file);
-  else if (machine.label && grows)
-    cache.write(machine.node, file.link, 0, 0);
-  else if (machine.label && !file.exists() && file_at(file.path).exists())
-    cache.add_name(machine.node, file.path);
-  else
-    cache.sync(machine.node, verb == FileVerb::kRemove && file.status.st_nlink > 1 ? 0 : file.status.st_ino);
+  if (!machine.label || verb == FileVerb::kSync) {
+    const Next next = handler(call);
+    if (next != Next::kWait) cache.sync(machine.node, file.status.st_ino);
+    return next;
+  }
+  if (verb == FileVerb::kWrite) return track_write(call, handler, file);
+  if (verb == FileVerb::kRemove) return track_removal(call, handler, file);
+  if (file.exists()) return track_resize(call, handler, verb, file);
+  const Next next = handler(call);
+  if (file_at(file.path).exists()) cache.change_name(machine.node, {DiskOperation::kAppend, file.path});
   return next;
 }
 

@@ -2,7 +2,6 @@
 #include <fcntl.h>
 #include <sys/syscall.h>
 
-#include <climits>
 #include <filesystem>
 
 #include "supervisor/calls/handlers.h"
@@ -34,26 +33,41 @@ std::filesystem::path path_for(const Call& call, int descriptor, uint64_t name) 
   const std::filesystem::path start = descriptor == AT_FDCWD
                                           ? fmt::format("/proc/{}/cwd", call.thread.tid)
                                           : fmt::format("/proc/{}/fd/{}", call.thread.tid, descriptor);
-  return name == 0 ? start : start / call.thread.read(name, PATH_MAX).c_str();
+  if (name == 0) return start;
+  const std::string text = call.thread.read_text(name);
+  // These prefixes would lead to the supervisor's own files.
+  const pid_t pid = call.process().pid;
+  for (const auto& [prefix, id, folder] : {std::tuple<std::string_view, pid_t, const char*>("/proc/self/", pid, ""),
+                                           {"/proc/thread-self/", call.thread.tid, ""},
+                                           {"/dev/fd/", pid, "fd/"}})
+    if (text.starts_with(prefix)) return fmt::format("/proc/{}/{}{}", id, folder, text.substr(prefix.size()));
+  return start / text;
 }
 
-void note_creation(const Call& call, int folder, uint64_t name) {
-  const std::filesystem::path path = path_for(call, folder, name);
-  if (::access(path.c_str(), F_OK) == 0 || call.perform() < 0) return;
+void note_creation(const Call& call, const std::filesystem::path& path) {
   stamp(call, path, call.kernel.modified);
   stamp(call, path.parent_path(), call.kernel.modified);
 }
 
-Next on_make_folder(const Call& call) {
-  const bool relative = call.number == SYS_mkdirat;
-  note_creation(call, relative ? call.integer(0) : AT_FDCWD, call.args[relative ? 1 : 0]);
+Next on_make_entry(const Call& call) {
+  const bool links = call.number == SYS_link || call.number == SYS_linkat || call.number == SYS_symlink ||
+                     call.number == SYS_symlinkat;
+  const bool relative = call.number == SYS_mkdirat || call.number == SYS_mknodat || call.number == SYS_linkat ||
+                        call.number == SYS_symlinkat;
+  const size_t name = call.number == SYS_linkat ? 3 : (links ? 1 : 0) + (relative ? 1 : 0);
+  if (call.perform() != 0) return Next::kResume;
+  const std::filesystem::path path = path_for(call, relative ? call.integer(name - 1) : AT_FDCWD, call.args[name]);
+  if (links)
+    stamp(call, path.parent_path(), call.kernel.modified);
+  else
+    note_creation(call, path);
   return Next::kResume;
 }
 
 Next on_change_entry(const Call& call) {
   if (call.perform() != 0) return Next::kResume;
-  const bool relative = call.number != SYS_unlink && call.number != SYS_rename;
-  const size_t names = call.number == SYS_unlink || call.number == SYS_unlinkat ? 1 : 2;
+  const bool relative = call.number != SYS_unlink && call.number != SYS_rmdir && call.number != SYS_rename;
+  const size_t names = call.number == SYS_unlink || call.number == SYS_rmdir || call.number == SYS_unlinkat ? 1 : 2;
   for (size_t i = 0; i < names; ++i)
     stamp(call,
           path_for(call, relative ? call.integer(2 * i) : AT_FDCWD, call.args[relative ? 2 * i + 1 : i]).parent_path(),
@@ -64,6 +78,16 @@ Next on_change_entry(const Call& call) {
 Next on_touch(const Call& call) {
   stamp(call, path_for(call, call.integer(0), call.number == SYS_utimensat ? call.args[1] : 0),
         call.number == SYS_fchmod ? call.kernel.mode_changed : call.kernel.modified);
+  return Next::kResume;
+}
+
+Next on_resize(const Call& call) {
+  if (call.number == SYS_fallocate && (call.args[1] & FALLOC_FL_PUNCH_HOLE) == 0)
+    call.kernel.space.claim(call.open(call.integer(0)).status, call.args[3]);
+  if (call.perform() == 0)
+    stamp(call,
+          call.number == SYS_truncate ? path_for(call, AT_FDCWD, call.args[0]) : path_for(call, call.integer(0), 0),
+          call.kernel.modified);
   return Next::kResume;
 }
 
@@ -82,10 +106,10 @@ Next on_stat(const Call& call) {
   if (const auto changed = kernel.mode_changed.find(file); changed != kernel.mode_changed.end())
     status.st_ctim =
         date_of(kernel, std::max(changed->second, kernel.modified.contains(file) ? kernel.modified.at(file) : Time{}));
+  status.st_nlink -= kernel.cache.hidden_links(status);
   if (!call.process().is_harness) {
+    if (S_ISSOCK(status.st_mode) || S_ISFIFO(status.st_mode)) status.st_ino = kernel.stream_inode(status);
     status.st_dev = kernel.devices.try_emplace(status.st_dev, kernel.devices.size() + 1).first->second;
-    if (S_ISSOCK(status.st_mode) || S_ISFIFO(status.st_mode))
-      status.st_ino = kernel.stream_inodes.try_emplace(file, kernel.stream_inodes.size() + 1).first->second;
   }
   call.thread.put(address, status);
   return Next::kResume;

@@ -1,10 +1,9 @@
-// Files: their locks and sync times, and the stand-ins for /proc.
+// Files: opening them, their locks, and their sync times.
 #include <fcntl.h>
+#include <linux/magic.h>
 #include <sys/file.h>
 #include <sys/syscall.h>
 #include <sys/vfs.h>
-
-#include <sstream>
 
 #include "supervisor/calls/handlers.h"
 #include "supervisor/tracer/machine.h"
@@ -12,59 +11,97 @@
 namespace wavetank::supervisor {
 namespace {
 
-/// /proc/PID/stat with the process's family, and without counters.
-std::string steady_stat(pid_t pid) {
-  constexpr int kCounters = 46;
-  const std::string real = process_file(pid, "stat");
-  const size_t name_end = real.rfind(')') + 1;
-  char state = 0;
-  std::array<int, 3> family{};
-  std::istringstream(real.substr(name_end)) >> state >> family[0] >> family[1] >> family[2];
-  std::string text =
-      fmt::format("{} {} {}", real.substr(0, name_end), state == 'Z' ? 'Z' : 'S', fmt::join(family, " "));
-  for (int i = 0; i < kCounters; ++i) text += " 0";
-  return text + "\n";
+io::Descriptor open_fifo_end(const std::string& path, int mode) {
+  return io::Descriptor(::open(path.c_str(), mode | O_NONBLOCK | O_CLOEXEC));
 }
 
-std::string steady_status(pid_t pid) {
-  std::string text;
-  std::istringstream lines(process_file(pid, "status"));
-  for (std::string line; std::getline(lines, line);)
-    for (const char* label : {"Name:", "Umask:", "Tgid:", "Pid:", "PPid:", "Uid:", "Gid:", "Threads:"})
-      if (line.starts_with(label)) text += line + "\n";
-  return text + "State:\tS (sleeping)\nTracerPid:\t0\nVmSize:\t4096 kB\nVmRSS:\t4096 kB\n";
+/// tee() tells an empty FIFO with a writer from one without, and consumes nothing.
+bool has_writer(const io::Descriptor& reader) {
+  std::array<int, 2> ends{};
+  require(::pipe2(ends.data(), O_CLOEXEC) == 0, "create a pipe");
+  const std::array owned{io::Descriptor(ends[0]), io::Descriptor(ends[1])};
+  return ::tee(reader.number(), owned[1].number(), 1, SPLICE_F_NONBLOCK) != 0;
 }
 
-/// `path` is relative to /proc. Nothing for a file that is the same in every run.
-std::optional<std::string> stand_in_for(const Call& call, const std::string& path) {
-  if (path.ends_with("net/tcp")) return call.kernel.tcp.nodes().table(call.kernel.node_of(call.thread));
-  if (path == "uptime") return fmt::format("{0}.00 {0}.00\n", (call.now() - Time{} + kUptime) / 1_s);
-  if (path == "sys/kernel/random/uuid") {
-    const uint64_t head = call.process().entropy.next() >> 32;
-    return fmt::format("{:08x}-0000-4000-8000-{:012x}\n", head, call.process().entropy.next() >> 16);
+int access_mode_of(const Thread& thread) {
+  const long number = thread.call_number();
+  return number == SYS_creat ? O_WRONLY : static_cast<int>(thread.arguments()[number == SYS_open ? 1 : 2] & O_ACCMODE);
+}
+
+void wake_fifo_partners(const Call& call, ino_t fifo, int mode) {
+  for (const auto& [pid, process] : call.kernel.processes)
+    for (Thread* each : process->threads)
+      if (each->call.fifo == fifo && access_mode_of(*each) != mode) {
+        each->call.woken = true;
+        call.kernel.scheduler.wake(*each);
+      }
+}
+
+/// As in fifo(7), opening one end waits for the other end, and counts as open meanwhile.
+Next open_fifo(const Call& call, const std::string& path, ino_t fifo, int flags) {
+  CallState& state = call.thread.call;
+  const int mode = flags & O_ACCMODE;
+  if (state.fifo == 0) {
+    call.kernel.scheduler.note_io();
+    wake_fifo_partners(call, fifo, mode);
+    if (mode == O_RDWR || (flags & O_NONBLOCK) != 0) return Next::kResume;
+    state.fifo_end = open_fifo_end(path, mode);
+    state.woken = state.fifo_end && (mode == O_WRONLY || has_writer(state.fifo_end));
+    if (!state.fifo_end) {
+      const io::Descriptor reader = open_fifo_end(path, O_RDONLY);
+      state.fifo_end = open_fifo_end(path, mode);
+    }
+    state.fifo = fifo;
   }
-  if (path == "cgroups" || path.ends_with("net/if_inet6")) return "";
-  const bool own = path.starts_with("self/") || path.starts_with("thread-self/");
-  const pid_t pid = own ? call.process().pid : std::atoi(path.c_str());
-  if (pid <= 0 || ::getsid(pid) < 0) return std::nullopt;
-  if (path.ends_with("/stat")) return steady_stat(pid);
-  if (path.ends_with("/status")) return steady_status(pid);
-  if (path.ends_with("/statm")) return "1024 1024 0 0 0 0 0\n";
-  if (path.ends_with("/io")) return "read_bytes: 0\nwrite_bytes: 0\n";
-  if (path.ends_with("/mountinfo") || path.ends_with("/cgroup")) return "";
-  return std::nullopt;
+  if (!state.woken) return call.is_interrupted() ? Next::kResume : Next::kWait;
+  // The partner may have closed its end again.
+  const io::Descriptor partner = open_fifo_end(link_to(state.fifo_end), mode == O_RDONLY ? O_WRONLY : O_RDONLY);
+  call.perform();
+  return Next::kResume;
+}
+
+/// Opening a pipe through /proc or /dev/stdout never waits.
+bool is_named_fifo(const std::filesystem::path& path, const struct stat& status) {
+  struct statfs system {};
+  return S_ISFIFO(status.st_mode) && !path.native().starts_with("/dev/std") && ::statfs(path.c_str(), &system) == 0 &&
+         system.f_type != PIPEFS_MAGIC;
 }
 
 }  // namespace
 
+void note_host_file(const Call& call, const std::filesystem::path& path) {
+  if (!call.kernel.options.list_files || call.process().is_harness) return;
+  const io::Descriptor file(::open(path.c_str(), O_PATH | O_CLOEXEC));
+  struct stat status {};
+  ::fstat(file.number(), &status);
+  const std::string name = link_target(link_to(file));
+  if (S_ISREG(status.st_mode) && status.st_nlink != 0 && !call.kernel.space.holds(status) &&
+      !name.starts_with("/proc/") && !name.starts_with("/sys/") && !name.starts_with(call.kernel.folder) &&
+      !path.native().starts_with("/dev/std"))
+    call.kernel.steps.add_host_file(name);
+}
+
 Next on_open(const Call& call) {
-  constexpr std::string_view kProc = "/proc/";
-  const size_t index = call.number == SYS_open ? 0 : 1;
-  const std::string path = call.thread.read(call.args[index], 64);
-  if (!path.starts_with(kProc)) {
-    if ((call.args[index + 1] & O_CREAT) != 0)
-      note_creation(call, index == 0 ? AT_FDCWD : call.integer(0), call.args[index]);
-  } else if (const std::optional<std::string> text = stand_in_for(call, path.c_str() + kProc.size())) {
+  const size_t index = call.number == SYS_openat ? 1 : 0;
+  const int flags = call.number == SYS_creat ? O_WRONLY | O_CREAT | O_TRUNC : call.integer(index + 1);
+  if ((flags & (O_PATH | O_DIRECTORY)) != 0) return Next::kResume;
+  const std::filesystem::path path = path_for(call, index == 0 ? AT_FDCWD : call.integer(0), call.args[index]);
+  if (const ino_t fifo = call.thread.call.fifo; fifo != 0) return open_fifo(call, path, fifo, flags);
+  struct stat status {};
+  if (::stat(path.c_str(), &status) != 0) {
+    if ((flags & O_CREAT) != 0 && call.perform() >= 0) note_creation(call, path);
+    return Next::kResume;
+  }
+  if (is_named_fifo(path, status) && (flags & O_EXCL) == 0) return open_fifo(call, path, status.st_ino, flags);
+  if (!S_ISREG(status.st_mode)) return Next::kResume;
+  if ((flags & O_TRUNC) != 0) {
+    if (call.perform() >= 0) call.kernel.modified[{status.st_dev, status.st_ino}] = call.local_now();
+  } else if ((flags & O_ACCMODE) == O_RDONLY) {
+    const std::optional<std::string> text = stand_in_for(call, path, status);
+    if (!text) {
+      note_host_file(call, path);
+      return Next::kResume;
+    }
     const std::string file = call.kernel.folder + "/stand-in";
     replace_file(file, *text);
     call.perform_with(index, call.kernel.clock.stage(file));
@@ -74,11 +111,7 @@ Next on_open(const Call& call) {
 
 Next on_statfs(const Call& call) {
   if (call.perform() != 0) return Next::kResume;
-  auto status = call.thread.get<struct statfs>(call.args[1]);
-  status.f_blocks = status.f_files = 1 << 25;
-  status.f_bfree = status.f_bavail = status.f_ffree = 1 << 24;
-  status.f_fsid = {};
-  call.thread.put(call.args[1], status);
+  call.thread.put(call.args[1], call.kernel.space.as_reported(call.thread.get<struct statfs>(call.args[1])));
   return Next::kResume;
 }
 

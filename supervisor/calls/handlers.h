@@ -25,11 +25,19 @@ Readiness readiness(const Call& call, const OpenFile& file, int event);
 Next proceed(const Call& call, Readiness state);
 
 // sockets.cc
-Handler on_socket, on_bind, on_listen, on_connect, on_accept, on_socket_name, on_set_option, on_get_option;
+Handler on_socket, on_bind, on_listen, on_connect, on_accept, on_shutdown, on_socket_name, on_set_option, on_get_option;
 /// Returns the socket's pending error, and clears it.
 int take_error(Socket& socket, const OpenFile& file);
-/// Ends the run if the sockaddr at `address` belongs to another node.
-void refuse_datagram(const Call& call, uint64_t address);
+
+// addresses.cc
+/// Nothing unless the sockaddr at `address` is of IPv4 or IPv6.
+std::optional<Endpoint> read_endpoint(const Call& call, uint64_t address);
+/// To the buffer and length in the second and third argument.
+void write_endpoint(const Call& call, int family, Endpoint endpoint);
+/// For a socket that is not TCP's, where the kernel would choose a random port or name.
+Next bind_other_socket(const Call& call, const OpenFile& file);
+/// Before the socket sends to the sockaddr at `address`. Ends the run if that belongs to another node.
+void prepare_datagram(const Call& call, const OpenFile& file, uint64_t address);
 
 // timers.cc
 Handler on_clock, on_alarm, on_interval_timer, on_timer_create, on_timer, on_timerfd_create, on_timerfd;
@@ -37,16 +45,23 @@ Next read_timer(const Call& call, const OpenFile& file);
 
 // processes.cc
 Handler on_execute, on_kill, on_suspend, on_signal_wait, on_signalfd, on_wait_for_child, on_set_tid_address,
-    on_exit_thread;
+    on_exit_thread, on_seccomp;
 Next read_signal(const Call& call, const OpenFile& file);
 
 // files.cc
 Handler on_open, on_statfs, on_sync, on_lock;
+/// Adds a regular file to Trace::host_files, unless it belongs to the run.
+void note_host_file(const Call& call, const std::filesystem::path& path);
+
+// proc_files.cc
+Handler on_read_link;
+/// What the program reads in place of a file of /proc; nothing for one that is the same in every run.
+std::optional<std::string> stand_in_for(const Call& call, const std::filesystem::path& path, const struct stat& status);
 
 // file_dates.cc
-Handler on_stat, on_make_folder, on_change_entry, on_touch;
-/// Unless the file exists, performs the call, and dates the new file and its folder. `name` is an address.
-void note_creation(const Call& call, int folder, uint64_t name);
+Handler on_stat, on_make_entry, on_change_entry, on_touch, on_resize;
+/// Dates a new file and its folder.
+void note_creation(const Call& call, const std::filesystem::path& path);
 /// The path by which the supervisor reaches what the thread names. Without a name, it is the descriptor's own file.
 std::filesystem::path path_for(const Call& call, int descriptor, uint64_t name);
 
@@ -70,6 +85,6 @@ bool notify(Kernel& kernel, const Machine& machine, DiskNotice notice, std::stri
 void note_disk_use(const Call& call, const OpenFile& file, DiskNotice::Kind kind);
 
 // resources.cc
-Handler on_getrandom, on_getrusage, on_getcpu, on_affinity, on_sysinfo;
+Handler on_getrandom, on_getrusage, on_getcpu, on_affinity, on_sysinfo, on_shared_memory;
 
 }  // namespace wavetank::supervisor

@@ -1,4 +1,6 @@
 // Signals, and the end of threads and children.
+#include <fcntl.h>
+#include <linux/seccomp.h>
 #include <sys/resource.h>
 #include <sys/signalfd.h>
 #include <sys/syscall.h>
@@ -31,9 +33,9 @@ void update_signal_wire(const Call& call, const OpenFile& file, const SignalWire
 
 /// ldd(1), which RocksDB runs, tries the 32-bit loaders first. They fail as on a kernel without 32-bit support.
 Next on_execute(const Call& call) {
-  std::string path = call.thread.read(call.args[0], 64);
-  path.erase(std::min(path.find('\0'), path.size()));
+  const std::string path = call.thread.read_text(call.args[0]);
   if (path.ends_with("/ld-linux.so.2") || path.ends_with("/ld-linux-x32.so.2")) return call.answer(-ENOEXEC);
+  note_host_file(call, path_for(call, AT_FDCWD, call.args[0]));
   call.kernel.scheduler.note_io();
   return Next::kResume;
 }
@@ -140,6 +142,14 @@ Next on_exit_thread(const Call& call) {
     call.kernel.wake_futex(call.process(), leader.clear_tid, INT_MAX);
   }
   return Next::kWait;
+}
+
+/// A filter may deny calls. One that passes them to a listener would make them wait in the kernel.
+Next on_seccomp(const Call& call) {
+  const bool listens =
+      call.args[0] == SECCOMP_SET_MODE_FILTER && (call.args[1] & SECCOMP_FILTER_FLAG_NEW_LISTENER) != 0;
+  // libseccomp asks for each flag without a filter.
+  return listens && call.args[2] != 0 ? call.answer_unknown("seccomp with a listener") : Next::kResume;
 }
 
 }  // namespace wavetank::supervisor

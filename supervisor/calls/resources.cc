@@ -1,5 +1,6 @@
 // Calls that describe the machine or provide randomness.
 #include <sys/resource.h>
+#include <sys/shm.h>
 #include <sys/syscall.h>
 #include <sys/sysinfo.h>
 
@@ -35,12 +36,23 @@ Next on_affinity(const Call& call) {
 
 Next on_sysinfo(const Call& call) {
   struct sysinfo machine {};
-  machine.uptime = (call.now() - Time{} + kUptime) / 1_s;
+  machine.uptime = (call.now() - Time{} + call.process().machine->uptime) / 1_s;
   machine.totalram = kVirtualMemory;
   machine.freeram = kVirtualFreeMemory;
   machine.mem_unit = 1;
   call.thread.put(call.args[0], machine);
   return call.answer(0);
+}
+
+Next on_shared_memory(const Call& call) {
+  const int command = call.integer(1);
+  if ((command != IPC_STAT && command != SHM_STAT && command != SHM_STAT_ANY) || call.perform() < 0)
+    return Next::kResume;
+  auto segment = call.thread.get<shmid_ds>(call.args[2]);
+  for (time_t* date : {&segment.shm_atime, &segment.shm_dtime, &segment.shm_ctime})
+    if (*date != 0) *date = call.kernel.epoch / 1_s;
+  call.thread.put(call.args[2], segment);
+  return Next::kResume;
 }
 
 }  // namespace wavetank::supervisor

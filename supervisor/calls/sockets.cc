@@ -3,25 +3,26 @@
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <sys/syscall.h>
+#include <sys/time.h>
 
 #include "supervisor/calls/handlers.h"
 
 namespace wavetank::supervisor {
 namespace {
 
-std::optional<Endpoint> read_endpoint(const Call& call, uint64_t address) {
-  const auto name = call.thread.get<sockaddr_in>(address);
-  if (name.sin_family != AF_INET) return std::nullopt;
-  return Endpoint{ntohl(name.sin_addr.s_addr), ntohs(name.sin_port)};
+/// The address in the second argument; nothing if it is of another family than the socket.
+std::optional<Endpoint> endpoint_for(const Call& call, const Socket& socket) {
+  return call.thread.get<sa_family_t>(call.args[1]) == socket.family() ? read_endpoint(call, call.args[1])
+                                                                       : std::nullopt;
 }
 
-/// To the buffer and length in the second and third argument.
-void write_endpoint(const Call& call, Endpoint endpoint) {
-  if (call.args[1] == 0) return;
-  const sockaddr_in name{AF_INET, htons(endpoint.port), {htonl(endpoint.address)}};
-  const size_t size = std::min<size_t>(call.thread.get<socklen_t>(call.args[2]), sizeof name);
-  call.thread.write(call.args[1], {reinterpret_cast<const char*>(&name), size});
-  call.thread.put(call.args[2], socklen_t{sizeof name});
+void inherit_timeouts(const OpenFile& listener, const OpenFile& accepted) {
+  for (const int name : {SO_RCVTIMEO, SO_SNDTIMEO}) {
+    timeval limit{};
+    socklen_t size = sizeof limit;
+    ::getsockopt(listener.number(), SOL_SOCKET, name, &limit, &size);
+    if (timerisset(&limit)) ::setsockopt(accepted.number(), SOL_SOCKET, name, &limit, size);
+  }
 }
 
 /// The other options have the same meaning for a Unix socket.
@@ -56,30 +57,27 @@ int take_error(Socket& socket, const OpenFile& file) {
   return std::exchange(socket.error, 0);
 }
 
-void refuse_datagram(const Call& call, uint64_t address) {
-  const std::optional<Endpoint> target = read_endpoint(call, address);
-  if (!target) return;
-  const uint32_t node = call.kernel.node_of(call.thread);
-  if (call.kernel.tcp.nodes().route(node, target->address).value_or(node) != node) call.refuse("UDP between nodes");
-}
-
 Next on_socket(const Call& call) {
-  if (call.integer(0) == AF_INET6) return call.answer(-EAFNOSUPPORT);
-  if (call.integer(0) != AF_INET || (call.integer(1) & ~(SOCK_NONBLOCK | SOCK_CLOEXEC)) != SOCK_STREAM)
+  const int family = call.integer(0);
+  if ((family != AF_INET && family != AF_INET6) || (call.integer(1) & ~(SOCK_NONBLOCK | SOCK_CLOEXEC)) != SOCK_STREAM)
     return Next::kResume;
   if (call.integer(2) != 0 && call.integer(2) != IPPROTO_TCP) return call.answer(-EPROTONOSUPPORT);
-  if (const long created = call.thread.perform(SYS_socket, {AF_UNIX, call.args[1]}); created >= 0)
-    call.kernel.sockets[call.open(created).status.st_ino] =
-        &call.kernel.tcp.nodes().create_socket(call.kernel.node_of(call.thread));
+  if (const long created = call.thread.perform(SYS_socket, {AF_UNIX, call.args[1]}); created >= 0) {
+    Socket& socket = call.kernel.tcp.nodes().create_socket(call.kernel.node_of(call.thread));
+    socket.options[{SOL_SOCKET, SO_DOMAIN}] = family;
+    call.kernel.sockets[call.open(created).status.st_ino] = &socket;
+  }
   return Next::kResume;
 }
 
 Next on_bind(const Call& call) {
   const OpenFile file = call.open(call.integer(0));
   Socket* const socket = call.socket_of(file);
-  if (socket == nullptr) return Next::kResume;
-  const std::optional<Endpoint> local = read_endpoint(call, call.args[1]);
-  return call.answer(local ? -call.kernel.tcp.nodes().bind(*socket, file.number(), *local) : -EAFNOSUPPORT);
+  if (socket == nullptr) return bind_other_socket(call, file);
+  const std::optional<Endpoint> local = endpoint_for(call, *socket);
+  if (!local) return call.answer(-EAFNOSUPPORT);
+  call.kernel.scheduler.poll_descriptors();  // a connection that was just closed may no longer hold the port
+  return call.answer(-call.kernel.tcp.nodes().bind(*socket, file.number(), *local));
 }
 
 Next on_listen(const Call& call) {
@@ -96,12 +94,11 @@ Next on_connect(const Call& call) {
   const OpenFile file = call.open(call.integer(0));
   Socket* const socket = call.socket_of(file);
   call.kernel.scheduler.note_io();
-  const std::optional<Endpoint> remote = read_endpoint(call, call.args[1]);
   if (socket == nullptr) {
-    // Resolvers connect to port 0 or 9 to learn the route, and send nothing.
-    if (remote && remote->port > 9) refuse_datagram(call, call.args[1]);
+    prepare_datagram(call, file, call.args[1]);
     return Next::kResume;
   }
+  const std::optional<Endpoint> remote = endpoint_for(call, *socket);
   if (!remote) return call.answer(-EAFNOSUPPORT);
   const bool starts = socket->state == State::kNew;
   if (const int error = starts ? call.kernel.tcp.connect(*socket, file.number(), *remote) : 0; error != 0)
@@ -109,7 +106,7 @@ Next on_connect(const Call& call) {
   if (socket->state == State::kConnecting) {
     const Readiness state = readiness(call, file, POLLOUT);
     if (state == Readiness::kBlocked) return Next::kWait;
-    if (state == Readiness::kInterrupted) return call.answer(-EINTR);
+    if (state == Readiness::kInterrupted) return call.restart_after_signal();
     return call.answer(starts || !call.is_first_attempt() ? -EINPROGRESS : -EALREADY);
   }
   if (socket->state == State::kListening) return call.answer(-EISCONN);
@@ -130,9 +127,20 @@ Next on_accept(const Call& call) {
     CHECK(!listener->unaccepted.empty());
     Socket* const socket = listener->unaccepted.front();
     listener->unaccepted.erase(listener->unaccepted.begin());
-    call.kernel.sockets[call.open(accepted).status.st_ino] = socket;
-    write_endpoint(call, socket->remote);
+    const OpenFile connection = call.open(accepted);
+    call.kernel.sockets[connection.status.st_ino] = socket;
+    inherit_timeouts(file, connection);
+    write_endpoint(call, socket->family(), socket->remote);
   }
+  return Next::kResume;
+}
+
+Next on_shutdown(const Call& call) {
+  call.kernel.scheduler.note_io();
+  Socket* const socket = call.socket_of(call.open(call.integer(0)));
+  if (socket == nullptr) return Next::kResume;
+  if (socket->state == Socket::State::kNew || socket->state == Socket::State::kClosed) return call.answer(-ENOTCONN);
+  socket->stopped_reading |= call.integer(1) == SHUT_RD;
   return Next::kResume;
 }
 
@@ -140,7 +148,7 @@ Next on_socket_name(const Call& call) {
   const Socket* const socket = call.socket_of(call.open(call.integer(0)));
   if (socket == nullptr) return Next::kResume;
   if (call.number == SYS_getpeername && socket->state != Socket::State::kEstablished) return call.answer(-ENOTCONN);
-  write_endpoint(call, call.number == SYS_getpeername ? socket->remote : socket->local);
+  write_endpoint(call, socket->family(), call.number == SYS_getpeername ? socket->remote : socket->local);
   return call.answer(0);
 }
 
@@ -155,8 +163,9 @@ Next on_set_option(const Call& call) {
   }
   // A larger buffer would make a socket writable before its handshake ends.
   if (level == SOL_SOCKET && name == SO_SNDBUF && socket->state == Socket::State::kConnecting) return call.answer(0);
-  if (!is_virtual_option(level, name)) return Next::kResume;
   const int value = call.thread.get<int>(call.args[3]);
+  if (level == SOL_SOCKET && name == SO_RCVBUF) Tcp::set_receive_buffer(*socket, value);
+  if (!is_virtual_option(level, name)) return Next::kResume;
   const bool is_keepalive = level == IPPROTO_TCP && name >= TCP_KEEPIDLE && name <= TCP_KEEPCNT;
   if (is_keepalive && value < 1) return call.answer(-EINVAL);
   socket->options[{level, name}] = value;

@@ -37,7 +37,8 @@ std::vector<Buffer> buffers_of(const Call& call) {
   if (call.number == SYS_sendmsg || call.number == SYS_recvmsg) {
     const auto message = call.thread.get<msghdr>(call.args[1]);
     list = {std::bit_cast<uint64_t>(message.msg_iov), message.msg_iovlen};
-  } else if (call.number != SYS_writev && call.number != SYS_pwritev && call.number != SYS_readv) {
+  } else if (call.number != SYS_writev && call.number != SYS_pwritev && call.number != SYS_readv &&
+             call.number != SYS_preadv) {
     return {list};
   }
   std::vector<Buffer> buffers(std::min<size_t>(list.size, IOV_MAX));
@@ -101,6 +102,55 @@ Next read_device(const Call& call, const OpenFile& file) {
   return call.answer(size);
 }
 
+Next write_file(const Call& call, const OpenFile& file) {
+  call.kernel.modified[{file.status.st_dev, file.status.st_ino}] = call.local_now();
+  note_disk_use(call, file, DiskNotice::kWrites);
+  const bool sends = call.number == SYS_sendfile;
+  // The count of sendfile() may be far beyond the end of its source.
+  call.kernel.space.claim(file.status, sends
+                                           ? std::min<uint64_t>(call.args[3], call.open(call.integer(1)).status.st_size)
+                                           : write_size(call));
+  const uint64_t limit = call.thread.call.write_limit;
+  if (limit == UINT64_MAX) return Next::kResume;
+  if (sends) {
+    call.perform_with(3, limit);
+    return Next::kResume;
+  }
+  const std::vector<Buffer> buffers = buffers_of(call);
+  const Buffer first = *std::ranges::find_if(buffers, [](const Buffer& each) { return each.size != 0; });
+  call.thread.perform(call.number == SYS_pwrite64 || call.number == SYS_pwritev ? SYS_pwrite64 : SYS_write,
+                      {call.args[0], first.address, std::min(first.size, limit), call.args[3]});
+  return Next::kResume;
+}
+
+/// The kernel stamps datagrams with the real time.
+void restamp_message(const Call& call) {
+  auto message = call.thread.get<msghdr>(call.args[1]);
+  const auto address = std::bit_cast<uint64_t>(message.msg_control);
+  std::string control = call.thread.read(address, message.msg_controllen);
+  message.msg_control = control.data();
+  for (cmsghdr* each = CMSG_FIRSTHDR(&message); each != nullptr; each = CMSG_NXTHDR(&message, each)) {
+    const int type = each->cmsg_type;
+    if (each->cmsg_level == SOL_SOCKET && each->cmsg_len >= CMSG_LEN(sizeof(timespec)) &&
+        (type == SCM_TIMESTAMP || type == SCM_TIMESTAMPNS || type == SCM_TIMESTAMPING))
+      call.write_time(address + (reinterpret_cast<char*>(CMSG_DATA(each)) - control.data()),
+                      call.local_now() - Time{} + call.kernel.epoch, type == SCM_TIMESTAMP ? 1_us : 1_ns);
+  }
+}
+
+/// For a call that can no longer block. TCP reports no sender.
+void receive_message(const Call& call, bool is_tcp) {
+  if (call.number == SYS_recvfrom && is_tcp && call.args[4] != 0) {
+    call.perform_with(4, 0);
+    call.thread.put(call.args[5], socklen_t{0});
+  }
+  if (call.number != SYS_recvmsg) return;
+  const auto message = call.thread.get<msghdr>(call.args[1]);
+  if (is_tcp && message.msg_name != nullptr && call.perform() >= 0)
+    call.thread.put(call.args[1] + offsetof(msghdr, msg_namelen), socklen_t{0});
+  if (!is_tcp && message.msg_controllen != 0 && call.perform() >= 0) restamp_message(call);
+}
+
 }  // namespace
 
 Readiness readiness(const Call& call, const OpenFile& file, int event) {
@@ -125,8 +175,10 @@ Next proceed(const Call& call, Readiness state) {
 Next on_read(const Call& call) {
   const OpenFile file = call.open(call.integer(0));
   const mode_t mode = file.status.st_mode;
-  if (!file.copy || S_ISREG(mode) || (call.number != SYS_recvmsg && call.args[2] == 0)) return Next::kResume;
   if (S_ISCHR(mode)) return read_device(call, file);
+  const bool is_plain = call.number == SYS_read || call.number == SYS_readv;
+  const bool is_placed = call.number == SYS_pread64 || call.number == SYS_preadv;
+  if (!file.copy || S_ISREG(mode) || is_placed || (is_plain && call.args[2] == 0)) return Next::kResume;
   call.kernel.scheduler.note_io();
   if (S_ISSOCK(mode) && call.kernel.timer_wires.contains(file.status.st_ino)) return read_timer(call, file);
   if (S_ISSOCK(mode) && call.kernel.signal_wire_indices.contains(file.status.st_ino)) return read_signal(call, file);
@@ -139,44 +191,44 @@ Next on_read(const Call& call) {
   if ((message_flags(call) & (MSG_WAITALL | MSG_PEEK)) == MSG_WAITALL && is_byte_stream(file))
     return transfer_all(call, file, POLLIN);
   const Readiness state = readiness(call, file, POLLIN);
-  if (state == Readiness::kReady && socket != nullptr && call.number == SYS_recvfrom && call.args[4] != 0) {
-    call.perform_with(4, 0);
-    call.thread.put(call.args[5], socklen_t{0});  // TCP reports no sender
-  }
+  if (state == Readiness::kReady) receive_message(call, socket != nullptr);
   return proceed(call, state);
 }
 
 uint64_t write_size(const Call& call) {
-  if (call.number == SYS_sendfile) return call.args[3];
+  if (call.number == SYS_sendfile) return std::min(call.args[3], call.thread.call.write_limit);
   uint64_t size = 0;
   for (const Buffer& buffer : buffers_of(call)) size += buffer.size;
-  return size;
+  return std::min(size, call.thread.call.write_limit);
 }
 
 Next on_write(const Call& call) {
   const OpenFile file = call.open(call.integer(0));
   const mode_t mode = file.status.st_mode;
   if (S_ISREG(mode) || call.socket_of(file) != nullptr) call.thread.idle_calls = 0;
-  if (S_ISREG(mode)) {
-    call.kernel.modified[{file.status.st_dev, file.status.st_ino}] = call.local_now();
-    note_disk_use(call, file, DiskNotice::kWrites);
-  }
-  if (!file.copy || S_ISREG(mode) || S_ISCHR(mode)) return Next::kResume;
+  if (S_ISREG(mode)) return write_file(call, file);
+  if (!file.copy || S_ISCHR(mode)) return Next::kResume;
   call.kernel.scheduler.note_io();
   Socket* const socket = call.socket_of(file);
   if (socket == nullptr) {
     // The harness's standard error may be a pipe whose reader is outside the run.
     if (call.process().is_harness) return Next::kResume;
-    if (call.number == SYS_sendto) refuse_datagram(call, call.args[4]);
+    if (call.number == SYS_sendto) prepare_datagram(call, file, call.args[4]);
     if (call.number == SYS_sendmsg || call.number == SYS_sendmmsg)
-      refuse_datagram(call, call.thread.get<uint64_t>(call.args[1]));
+      prepare_datagram(call, file, call.thread.get<uint64_t>(call.args[1]));
+  } else if (socket->remote.port == 0) {
+    return call.answer(-EPIPE);
   } else if (socket->state == Socket::State::kConnecting) {
     const Readiness state = readiness(call, file, POLLOUT);
-    return state == Readiness::kInterrupted ? call.answer(-EINTR) : proceed(call, state);
+    return state == Readiness::kInterrupted ? call.restart_after_signal() : proceed(call, state);
   } else if (socket->error != 0 && call.thread.call.transferred == 0) {
     return call.answer(-take_error(*socket, file));
   }
-  if ((message_flags(call) & MSG_DONTWAIT) != 0 || !file.blocks()) return Next::kResume;
+  if ((message_flags(call) & MSG_DONTWAIT) != 0 || !file.blocks()) {
+    // TCP ignores the address, but a Unix socket refuses it.
+    if (socket != nullptr && call.number == SYS_sendto && call.args[4] != 0) call.perform_with(4, 0);
+    return Next::kResume;
+  }
   if (call.number == SYS_sendfile) {
     const Readiness state = readiness(call, file, POLLOUT);
     if (state == Readiness::kReady) without_blocking(file, [&] { return call.perform(); });

@@ -1,4 +1,4 @@
-// A call is emulated, safe or absent. Any call that the table does not list is unsupported, and ends the run.
+// A call is emulated, safe or absent. Any call that the table does not list fails with ENOSYS, and the trace names it.
 #include "supervisor/calls/table.h"
 
 #include <fcntl.h>
@@ -22,6 +22,9 @@ Next absent(const Call& call) {
   return call.answer(call.number == SYS_rseq && !call.process().has_executed ? 0 : -ENOSYS);
 }
 
+/// Go copies through a buffer only after this error, which means that the files do not support the call.
+Next unsupported_by_file(const Call& call) { return call.answer(-EINVAL); }
+
 /// The kernel executes the call, and the tracer or the scheduler follows its effects.
 Next followed(const Call& call) {
   call.kernel.scheduler.note_io();
@@ -40,13 +43,14 @@ constexpr CallFamily kCallTable[] = {
     {on_epoll_wait, "epoll_wait epoll_pwait epoll_pwait2"},
     {on_poll, "poll ppoll"},
     {on_select, "select pselect6"},
-    {on_read, "read readv recvfrom recvmsg"},
+    {on_read, "read readv pread64 preadv recvfrom recvmsg"},
     {on_write, "write writev pwrite64 pwritev sendto sendmsg sendmmsg sendfile"},
     {on_socket, "socket"},
     {on_bind, "bind"},
     {on_listen, "listen"},
     {on_connect, "connect"},
     {on_accept, "accept accept4"},
+    {on_shutdown, "shutdown"},
     {on_socket_name, "getsockname getpeername"},
     {on_set_option, "setsockopt"},
     {on_get_option, "getsockopt"},
@@ -64,11 +68,13 @@ constexpr CallFamily kCallTable[] = {
     {on_wait_for_child, "wait4 waitid"},
     {on_set_tid_address, "set_tid_address"},
     {on_exit_thread, "exit"},
-    {on_open, "open openat"},
+    {on_open, "open openat creat"},
+    {on_read_link, "readlink readlinkat"},
     {on_stat, "stat lstat fstat newfstatat"},
-    {on_make_folder, "mkdir mkdirat"},
-    {on_change_entry, "unlink unlinkat rename renameat renameat2"},
-    {on_touch, "utimensat fchmod ftruncate"},
+    {on_make_entry, "mkdir mkdirat mknod mknodat link linkat symlink symlinkat"},
+    {on_change_entry, "unlink unlinkat rmdir rename renameat renameat2"},
+    {on_touch, "utimensat fchmod"},
+    {on_resize, "truncate ftruncate fallocate"},
     {on_statfs, "statfs fstatfs"},
     {on_sync, "fsync fdatasync"},
     {on_lock, "flock fcntl"},
@@ -77,24 +83,27 @@ constexpr CallFamily kCallTable[] = {
     {on_getcpu, "getcpu"},
     {on_affinity, "sched_getaffinity sched_setaffinity"},
     {on_sysinfo, "sysinfo"},
+    {on_shared_memory, "shmctl"},
+    {on_seccomp, "seccomp"},
     {on_execute, "execve"},
-    {followed, "clone fork vfork execveat exit_group close shutdown"},
+    {followed, "clone fork vfork execveat exit_group close"},
+    {unsupported_by_file, "splice"},
     {absent,
-     "rseq clone3 statx openat2 io_uring_setup io_setup pidfd_open pidfd_send_signal splice copy_file_range preadv2 "
+     "rseq clone3 statx openat2 io_uring_setup io_setup pidfd_open pidfd_send_signal copy_file_range preadv2 "
      "pwritev2 recvmmsg futex_waitv perf_event_open userfaultfd get_mempolicy set_mempolicy mbind"},
     // Memory.
     {safe,
      "brk mmap munmap mremap mprotect madvise mincore msync mlock mlock2 munlock mlockall munlockall membarrier "
-     "memfd_create pkey_alloc pkey_free pkey_mprotect shmget shmat shmdt shmctl"},
+     "memfd_create pkey_alloc pkey_free pkey_mprotect shmget shmat shmdt"},
     // Descriptors.
     {safe,
      "dup dup2 dup3 close_range pipe pipe2 socketpair eventfd eventfd2 epoll_create epoll_create1 epoll_ctl ioctl "
      "inotify_init inotify_init1 inotify_add_watch inotify_rm_watch"},
     // Files.
     {safe,
-     "creat lseek pread64 preadv truncate fallocate fadvise64 readahead sync syncfs sync_file_range access faccessat "
-     "faccessat2 getdents getdents64 getcwd chdir fchdir rmdir mknod mknodat link linkat symlink symlinkat readlink "
-     "readlinkat chmod fchmodat chown fchown lchown fchownat umask utime utimes futimesat getxattr lgetxattr fgetxattr "
+     "lseek fadvise64 readahead sync syncfs sync_file_range access faccessat faccessat2 getdents getdents64 getcwd "
+     "chdir fchdir chmod fchmodat chown fchown lchown fchownat umask utime utimes futimesat getxattr lgetxattr "
+     "fgetxattr "
      "setxattr lsetxattr fsetxattr listxattr llistxattr flistxattr removexattr lremovexattr fremovexattr"},
     // The process's own attributes.
     {safe,
@@ -141,7 +150,7 @@ int install_filter(const Options& options) {
 }
 
 Next handle_call(Kernel& kernel, Thread& thread) {
-  constexpr long kLastCallOfLinux5 = 450;
+  constexpr long kFchmodat2 = 452;  // which glibc tries first, and an older libseccomp cannot name
   const Call call{kernel, thread};
   if (call.is_first_attempt() && !call.process().is_harness) {
     const auto [name, added] = kernel.call_names.try_emplace(call.number);
@@ -152,14 +161,14 @@ Next handle_call(Kernel& kernel, Thread& thread) {
     return kernel.options.disk_faults && kernel.notices && is_disk_call(call.number) ? on_disk_call(call, found->second)
                                                                                      : found->second(call);
   if (call.number == kControlCall) return on_control(call);
-  if (call.number > kLastCallOfLinux5) return absent(call);
-  call.refuse("the system call " + call_name(call.number));
+  return call.number == kFchmodat2 ? absent(call) : call.answer_unknown(call_name(call.number));
 }
 
 std::vector<std::string> emulated_calls() {
   std::vector<std::string> names;
   for (const auto& [number, handler] : call_handlers())
-    if (handler != safe && handler != absent && handler != followed) names.push_back(call_name(number));
+    if (handler != safe && handler != absent && handler != unsupported_by_file && handler != followed)
+      names.push_back(call_name(number));
   return names;
 }
 

@@ -14,7 +14,8 @@ constexpr int kAlarmId = -1;
 bool notify_expiry(Kernel& kernel, Timer& timer) {
   ++timer.expirations;
   kernel.scheduler.note_io();
-  if (timer.wire) return ::send(timer.wire.number(), "", 1, MSG_NOSIGNAL) == 1 || errno == EAGAIN;
+  // Only the first unread expiry is an edge for epoll.
+  if (timer.wire) return ::send(timer.wire.number(), "", timer.expirations == 1 ? 1 : 0, MSG_NOSIGNAL) >= 0;
   if (timer.process->threads.empty()) return false;
   if (timer.event.sigev_notify == SIGEV_NONE) return true;
   siginfo_t details{};

@@ -63,9 +63,11 @@ Next on_futex(const Call& call) {
       return wake(std::max(call.integer(2), 1), operation == FUTEX_WAKE ? FUTEX_BITSET_MATCH_ANY : call.args[5]);
     case FUTEX_REQUEUE:
     case FUTEX_CMP_REQUEUE:
+      if (operation == FUTEX_CMP_REQUEUE && call.thread.get<int>(call.args[0]) != call.integer(5))
+        return call.answer(-EAGAIN);
       return wake(INT_MAX, FUTEX_BITSET_MATCH_ANY);
     default:
-      call.refuse(fmt::format("the futex operation {}", operation));
+      return call.answer_unknown(fmt::format("futex operation {}", operation));
   }
 }
 

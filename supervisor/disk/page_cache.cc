@@ -1,4 +1,4 @@
-// A power failure leaves each page as it was at some moment since the file's last sync.
+// A power failure keeps a prefix of the node's journal, and undoes the rest from the end.
 #include "supervisor/disk/page_cache.h"
 
 #include <fcntl.h>
@@ -8,6 +8,7 @@
 #include <array>
 #include <climits>
 #include <cstdio>
+#include <filesystem>
 
 #include "supervisor/failure.h"
 #include "supervisor/supervisor.h"
@@ -15,14 +16,27 @@
 namespace wavetank::supervisor {
 namespace {
 
-constexpr off_t kCachePage = 4096;
 /// The default of vm.dirty_expire_centisecs, and of fs.xfs.xfssyncd_centisecs.
 constexpr Duration kDirtyExpiry = 30_s;
-/// Each takes a descriptor.
-constexpr size_t kMostDirtyFiles = 512;
 
 bool is_within(std::string_view path, std::string_view folder) {
   return !folder.empty() && path.starts_with(folder) && (path.size() == folder.size() || path[folder.size()] == '/');
+}
+
+ino_t inode_at(const std::filesystem::path& path) {
+  struct stat status {};
+  ::lstat(path.c_str(), &status);
+  return status.st_ino;
+}
+
+/// One path for each regular file of the run. A name in remote storage takes precedence.
+std::map<ino_t, std::string> paths_by_inode() {
+  std::map<ino_t, std::string> paths;
+  std::error_code ignored;
+  for (const auto& entry : std::filesystem::recursive_directory_iterator(kRunFolder, ignored))
+    if (entry.symlink_status(ignored).type() == std::filesystem::file_type::regular)
+      if (std::string& path = paths[inode_at(entry)]; path.empty() || is_on_disk(path)) path = entry.path();
+  return paths;
 }
 
 }  // namespace
@@ -40,62 +54,101 @@ std::string link_target(const std::string& link) {
   return {text.data(), static_cast<size_t>(std::max<ssize_t>(::readlink(link.c_str(), text.data(), text.size()), 0))};
 }
 
-void PageCache::write(uint32_t node, const std::string& link, off_t from, off_t to) {
+PageCache::CachedFile& PageCache::make_dirty(uint32_t node, const std::string& link, off_t end) {
   if (timeline_.now() >= next_write_back_) write_back();
   struct stat status {};
   require(::stat(link.c_str(), &status) == 0, "find a program's file");
-  if (!files_.contains(status.st_ino)) {
-    if (files_.size() >= kMostDirtyFiles) sync_all(node);
-    // A descriptor for writing would keep the file from being executed.
-    files_[status.st_ino] = {io::Descriptor(::open(link.c_str(), O_RDONLY | O_CLOEXEC)), timeline_.now(),
-                             status.st_size};
-  }
-  DirtyFile& dirty = files_.at(status.st_ino);
-  require(static_cast<bool>(dirty.file), "open a program's file");
-  dirty.nodes.insert(node);
-  if (from < 0 || from >= dirty.synced_size) return;
-  for (off_t at = from - from % kCachePage; at < std::min(to, dirty.synced_size); at += kCachePage)
-    if (const auto [page, added] = dirty.old_pages.try_emplace(at, std::min(kCachePage, dirty.synced_size - at), '\0');
-        added)
-      require(::pread(dirty.file.number(), page->second.data(), page->second.size(), at) >= 0, "read a program's file");
+  auto found = files_.find(status.st_ino);
+  if (found == files_.end())
+    found = files_.emplace(status.st_ino, CachedFile{DirtyFile(status.st_size), timeline_.now()}).first;
+  CachedFile& file = found->second;
+  file.nodes.insert(node);
+  file.grown |= end > status.st_size;
+  return file;
 }
 
-std::string PageCache::preserve(const std::string& path) {
-  const std::string copy = fmt::format("{}.replaced-{}", kRunFolder, ++preserved_);
-  return ::link(path.c_str(), copy.c_str()) == 0 ? copy : "";
+void PageCache::write(uint32_t node, const std::string& link, off_t from, off_t to) {
+  make_dirty(node, link, to).contents.save_pages(link, from, to);
 }
 
-void PageCache::add_name(uint32_t node, const std::string& path, const std::string& origin,
-                         const std::string& replaced) {
-  journals_[node].push_back({timeline_.now(), path, origin, replaced});
+void PageCache::resize(uint32_t node, const std::string& link, off_t length) {
+  make_dirty(node, link, length).contents.save_end(link, length);
+}
+
+void PageCache::truncate(uint32_t node, const std::string& path, const std::string& link) {
+  struct stat status {};
+  require(::stat(link.c_str(), &status) == 0, "find a program's file");
+  files_.at(status.st_ino).contents.add_truncation(++last_id_, status.st_size);
+  journals_[node].push_back({{DiskOperation::kTruncate, path}, timeline_.now(), last_id_, {status.st_ino}});
+}
+
+PageCache::Preserved PageCache::preserve(const std::string& path) {
+  Preserved file;
+  if (::lstat(path.c_str(), &file.status) != 0 || S_ISDIR(file.status.st_mode)) return file;
+  file.link = fmt::format("{}.preserved-{}", kRunFolder, ++last_id_);
+  require(::link(path.c_str(), file.link.c_str()) == 0, "preserve " + path);
+  hidden_.emplace(std::pair(file.status.st_dev, file.status.st_ino), file.link);
+  return file;
+}
+
+void PageCache::release(const Preserved& file) {
+  if (file.link.empty()) return;
+  ::unlink(file.link.c_str());
+  auto entry = hidden_.lower_bound({file.status.st_dev, file.status.st_ino});
+  while (entry->second != file.link) ++entry;
+  hidden_.erase(entry);
+}
+
+nlink_t PageCache::hidden_links(const struct stat& file) const { return hidden_.count({file.st_dev, file.st_ino}); }
+
+void PageCache::change_name(uint32_t node, Change change) {
+  if (timeline_.now() >= next_write_back_) write_back();
+  std::vector<ino_t> inodes{change.replaced.status.st_ino};
+  for (const std::filesystem::path path : {change.path, change.origin})
+    if (!path.empty()) inodes.insert(inodes.end(), {inode_at(path), inode_at(path.parent_path())});
+  std::erase(inodes, 0);
+  CHECK(!inodes.empty(), "a changed name has a folder");
+  journals_[node].push_back({std::move(change), timeline_.now(), ++last_id_, std::move(inodes)});
 }
 
 void PageCache::share(uint32_t node, const std::string& path, ino_t file) {
   if (const auto dirty = files_.find(file); dirty != files_.end()) dirty->second.nodes.insert(node);
-  const auto is_related = [&](const NewName& name) {
-    return is_within(path, name.path) || is_within(name.path, path) || is_within(path, name.origin) ||
-           is_within(name.origin, path);
+  const auto is_related = [&](const Entry& entry) {
+    const Change& change = entry.change;
+    return is_within(path, change.path) || is_within(change.path, path) || is_within(path, change.origin) ||
+           is_within(change.origin, path) || entry.inodes.front() == file;
   };
-  for (const auto& [other, journal] : journals_)
-    if (other != node && std::ranges::any_of(journal, is_related)) sync(other);
+  for (auto& [other, journal] : journals_)
+    if (other != node) commit_through_last(journal, is_related);
 }
 
-void PageCache::commit_oldest(std::deque<NewName>& journal) {
-  if (!journal.front().replaced.empty()) ::unlink(journal.front().replaced.c_str());
+void PageCache::commit_oldest(Journal& journal) {
+  const Entry& entry = journal.front();
+  release(entry.change.replaced);
+  if (const auto file = files_.find(entry.inodes.front()); file != files_.end())
+    file->second.contents.commit_truncation(entry.id);
   journal.pop_front();
 }
 
+void PageCache::commit_through_last(Journal& journal, const std::function<bool(const Entry&)>& needed) {
+  for (auto count = journal.rend() - std::find_if(journal.rbegin(), journal.rend(), needed); count > 0; --count)
+    commit_oldest(journal);
+}
+
+/// A file's new size enters the journal when its data is written, so it takes all earlier entries along.
 void PageCache::sync(uint32_t node, ino_t file) {
-  files_.erase(file);
-  for (std::deque<NewName>& journal = journals_[node]; !journal.empty();) commit_oldest(journal);
+  const auto dirty = files_.extract(file);
+  const bool grown = !dirty.empty() && dirty.mapped().grown;
+  commit_through_last(journals_[node],
+                      [&](const Entry& entry) { return grown || std::ranges::count(entry.inodes, file) != 0; });
 }
 
 void PageCache::sync_all(uint32_t node) {
   std::erase_if(files_, [&](const auto& entry) { return entry.second.nodes.contains(node); });
-  sync(node);
+  for (Journal& journal = journals_[node]; !journal.empty();) commit_oldest(journal);
 }
 
-/// A file's new size goes through the journal, so it takes the earlier entries along.
+/// As in sync(), a file takes the earlier entries along.
 void PageCache::write_back() {
   next_write_back_ = timeline_.now() + 1_s;
   const Time expired = timeline_.now() - kDirtyExpiry;
@@ -110,47 +163,61 @@ void PageCache::write_back() {
     while (!journal.empty() && journal.front().at < std::max(expired, committed[node])) commit_oldest(journal);
 }
 
-/// Returns the number of lost bytes. A file's size never covers data that has not reached the disk.
-uint64_t PageCache::revert(const DirtyFile& dirty, bool partly) {
-  const io::Descriptor file(::open(link_to(dirty.file).c_str(), O_WRONLY | O_CLOEXEC));
-  struct stat status {};
-  if (::fstat(file.number(), &status) != 0 || status.st_nlink == 0) return 0;
-  off_t size = std::min(dirty.synced_size, status.st_size);
-  if (partly)
-    size = std::max(size, (size + static_cast<off_t>(random_.below(status.st_size - size))) / kCachePage * kCachePage);
-  require(::ftruncate(file.number(), size) == 0, "truncate a program's file");
-  uint64_t lost = status.st_size - size;
-  for (const auto& [at, page] : dirty.old_pages) {
-    const bool extended = size > dirty.synced_size && std::ssize(page) < kCachePage;
-    if (extended || (partly && random_.below(2) == 0)) continue;
-    require(::pwrite(file.number(), page.data(), page.size(), at) == std::ssize(page), "restore a program's file");
-    lost += page.size();
-  }
-  return lost;
-}
-
-/// One time in three, the kernel had committed the journal and had written some of the pages.
-std::vector<PageCache::Loss> PageCache::power_off(uint32_t node) {
-  write_back();
-  const bool partly = random_.below(3) == 0;
-  if (partly) sync(node);
-  std::vector<Loss> losses;
-  for (auto& [inode, dirty] : files_) {
-    if (dirty.nodes.erase(node) == 0 || !dirty.nodes.empty()) continue;
-    const std::string path = link_target(link_to(dirty.file));
-    if (const uint64_t lost = is_on_disk(path) ? revert(dirty, partly) : 0; lost != 0)
-      losses.push_back({path, dirty.since, lost});
+/// A deleted file that may return is reverted too, but that is no loss.
+void PageCache::revert_contents(uint32_t node, bool partly, std::vector<Loss>& losses) {
+  const std::map<ino_t, std::string> named = paths_by_inode();
+  std::map<ino_t, std::string> deleted;
+  for (const auto& [file, link] : hidden_) deleted[file.second] = link;
+  for (auto& [inode, file] : files_) {
+    if (file.nodes.erase(node) == 0 || !file.nodes.empty()) continue;
+    if (const auto path = named.find(inode); path == named.end()) {
+      if (deleted.contains(inode)) file.contents.revert(deleted.at(inode), partly, random_);
+    } else if (is_on_disk(path->second)) {
+      if (const uint64_t lost = file.contents.revert(path->second, partly, random_); lost != 0)
+        losses.push_back({path->second, file.since, DiskOperation::kAppend, lost});
+    }
   }
   std::erase_if(files_, [](const auto& entry) { return entry.second.nodes.empty(); });
-  for (std::deque<NewName>& journal = journals_[node]; !journal.empty(); journal.pop_back()) {
-    const NewName& name = journal.back();
-    if ((name.origin.empty() ? std::remove(name.path.c_str()) : std::rename(name.path.c_str(), name.origin.c_str())) !=
-        0)
-      continue;
-    if (!name.replaced.empty())
-      require(std::rename(name.replaced.c_str(), name.path.c_str()) == 0, "restore " + name.path);
-    losses.push_back({name.path, name.at});
-  }
+}
+
+/// Fails if a change that no journal has, such as the harness's, is in the way.
+bool PageCache::undo(const Change& change) {
+  const char* const path = change.path.c_str();
+  bool undone = true;
+  if (change.operation == DiskOperation::kAppend) undone = std::remove(path) == 0;
+  if (change.operation == DiskOperation::kRename)
+    undone = ::renameat2(AT_FDCWD, path, AT_FDCWD, change.origin.c_str(), change.exchanges ? RENAME_EXCHANGE : 0) == 0;
+  const Preserved& old = change.replaced;
+  if (undone && S_ISDIR(old.status.st_mode))
+    undone = ::mkdir(path, 0) == 0 && ::chmod(path, old.status.st_mode & ALLPERMS) == 0;
+  if (undone && !old.link.empty()) undone = std::rename(old.link.c_str(), path) == 0;
+  release(old);
+  return undone;
+}
+
+/// Half of the failures lose all that is not durable, and one in six keeps a part of the journal. In the others, the
+/// kernel had committed the journal and had written some of the pages.
+std::vector<PageCache::Loss> PageCache::power_off(uint32_t node) {
+  write_back();
+  Journal& journal = journals_[node];
+  const uint64_t lot = random_.below(6);
+  const bool partly = lot < 2;
+  const size_t committed = partly ? journal.size() : lot == 2 ? random_.below(journal.size() + 1) : 0;
+  for (size_t i = 0; i < committed; ++i) commit_oldest(journal);
+  std::set<std::string> present;
+  for (const Entry& entry : journal)
+    if (inode_at(entry.change.path) != 0) present.insert(entry.change.path);
+
+  std::vector<Loss> losses;
+  revert_contents(node, partly, losses);
+  for (; !journal.empty(); journal.pop_back())
+    if (const Entry& entry = journal.back(); undo(entry.change))
+      losses.push_back({entry.change.path, entry.at, entry.change.operation});
+  // A temporary file that was created and deleted again is no loss.
+  std::erase_if(losses, [&](const Loss& loss) {
+    return loss.bytes == 0 && !present.contains(loss.path) &&
+           (loss.operation != DiskOperation::kRemove || inode_at(loss.path) == 0);
+  });
   std::ranges::stable_sort(losses, {}, &Loss::since);
   return losses;
 }

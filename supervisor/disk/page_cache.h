@@ -4,12 +4,15 @@
 #include <sys/stat.h>
 
 #include <deque>
+#include <functional>
 #include <map>
 #include <set>
 #include <string>
 #include <vector>
 
 #include "io/descriptor.h"
+#include "supervisor/control.h"
+#include "supervisor/disk/dirty_file.h"
 #include "supervisor/timeline.h"
 
 namespace wavetank::supervisor {
@@ -21,60 +24,85 @@ std::string link_to(const io::Descriptor& file);
 /// What a symbolic link holds, or "".
 std::string link_target(const std::string& link);
 
-/// The files always have their latest contents, and the cache keeps the old ones. As in ext4 and XFS, a node's changes
-/// of names reach the disk in order, through a journal, while the pages of files reach it in any order. Where file
-/// systems differ, it errs towards keeping data: any sync commits the node's whole journal.
+/// The files always have their latest contents and names, and the cache keeps the old ones. As in ext4 and XFS, a
+/// node's creations, renames, deletions and truncations reach the disk in order, through a journal, while the pages of
+/// files reach it in any order. Only a sync or the write-back after 30 s makes a change durable.
 class PageCache {
  public:
+  /// A file or an empty folder that is about to lose its name.
+  struct Preserved {
+    struct stat status {};  ///< all zeros: there is none
+    std::string link = {};  ///< a hidden name of the file
+  };
+  /// An entry of a journal.
+  struct Change {
+    /// kAppend creates `path`, kRename moves `origin` to it, and kRemove and kTruncate act on it.
+    DiskOperation operation = DiskOperation::kAppend;
+    std::string path;
+    std::string origin = {};
+    Preserved replaced = {};  ///< what had the name `path` before
+    bool exchanges = false;   ///< the rename swaps the two names
+  };
   struct Loss {
     std::string path;
-    Time since;          ///< of the first lost change
-    uint64_t bytes = 0;  ///< 0: the file's creation or renaming was lost
+    Time since;  ///< of the first lost change
+    DiskOperation operation = DiskOperation::kAppend;
+    uint64_t bytes = 0;  ///< of lost writes; 0 for a Change
   };
 
   PageCache(const Timeline& timeline, Random random) : timeline_(timeline), random_(random) {}
 
   /// Before a node changes the bytes in [from, to) of the regular file at `link`, or makes it longer.
   void write(uint32_t node, const std::string& link, off_t from, off_t to);
-  /// Before a rename: returns the path of a new hard link to the file that it will replace, or "" if that fails.
-  std::string preserve(const std::string& path);
-  /// After a node has created `path`, or has renamed `origin` to it. `replaced` is from preserve().
-  void add_name(uint32_t node, const std::string& path, const std::string& origin = {},
-                const std::string& replaced = {});
+  /// Before a node gives the file this length.
+  void resize(uint32_t node, const std::string& link, off_t length);
+  /// After resize(), if the file has become shorter. `path` is canonical.
+  void truncate(uint32_t node, const std::string& path, const std::string& link);
+  /// Before a deletion or a rename. The result must go to change_name() or to release().
+  Preserved preserve(const std::string& path);
+  void release(const Preserved& file);
+  /// How many of the file's links are hidden ones.
+  nlink_t hidden_links(const struct stat& file) const;
+  /// After a node has created, renamed or deleted a file or a folder.
+  void change_name(uint32_t node, Change change);
   /// A node uses the file. It must not see the file go back in time when another node loses power.
   void share(uint32_t node, const std::string& path, ino_t file);
 
-  /// Makes the node's journal durable, and the contents of `file` unless that is 0.
-  void sync(uint32_t node, ino_t file = 0);
+  /// Makes a file or a folder durable, and with it the node's journal up to its latest change.
+  void sync(uint32_t node, ino_t file);
   void sync_all(uint32_t node);
   /// The node's processes must have ended. Returns the oldest losses first.
   std::vector<Loss> power_off(uint32_t node);
 
  private:
-  struct DirtyFile {
-    io::Descriptor file;
+  struct CachedFile {
+    DirtyFile contents;
     Time since;
-    off_t synced_size = 0;
-    std::set<uint32_t> nodes = {};                ///< it loses data when the last of them loses power
-    std::map<off_t, std::string> old_pages = {};  ///< by offset
+    bool grown = false;
+    std::set<uint32_t> nodes = {};  ///< it loses data when the last of them loses power
   };
-  struct NewName {
+  struct Entry {
+    Change change;
     Time at;
-    std::string path;
-    std::string origin;
-    std::string replaced;
+    uint64_t id = 0;
+    std::vector<ino_t> inodes;  ///< that it changes, the file's own first
   };
+  using Journal = std::deque<Entry>;
 
+  CachedFile& make_dirty(uint32_t node, const std::string& link, off_t end);
   void write_back();
-  static void commit_oldest(std::deque<NewName>& journal);
-  uint64_t revert(const DirtyFile& dirty, bool partly);
+  void commit_oldest(Journal& journal);
+  void commit_through_last(Journal& journal, const std::function<bool(const Entry&)>& needed);
+  void revert_contents(uint32_t node, bool partly, std::vector<Loss>& losses);
+  bool undo(const Change& change);
 
   const Timeline& timeline_;
   Random random_;
-  std::map<ino_t, DirtyFile> files_;  // the inodes of the run's folder are the same in every run
-  std::map<uint32_t, std::deque<NewName>> journals_;
+  std::map<ino_t, CachedFile> files_;  // the inodes of the run's folder are the same in every run
+  std::map<uint32_t, Journal> journals_;
+  std::multimap<std::pair<dev_t, ino_t>, std::string> hidden_;
   Time next_write_back_;
-  uint64_t preserved_ = 0;
+  uint64_t last_id_ = 0;
 };
 
 }  // namespace wavetank::supervisor

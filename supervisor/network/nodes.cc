@@ -1,7 +1,8 @@
-// Binding and routing follow Linux, except that there is no TIME_WAIT.
+// Binding and routing follow Linux. Only the port of a server is held in TIME_WAIT, because clients get new ones.
 #include "supervisor/network/nodes.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 
@@ -9,6 +10,41 @@
 #include <cerrno>
 
 namespace wavetank::supervisor {
+namespace {
+
+bool shares_an_address(const Socket& one, const Socket& other) {
+  const auto both = [&](uint32_t address) { return one.covers(address) && other.covers(address); };
+  return both(one.local.address) || both(other.local.address) || both(kIpv6Loopback);
+}
+
+bool conflict(const Socket& socket, const Socket& other) {
+  const auto both = [&](int name) {
+    return socket.option(SOL_SOCKET, name) != 0 && other.option(SOL_SOCKET, name) != 0;
+  };
+  return shares_an_address(socket, other) && !both(SO_REUSEPORT) &&
+         (!both(SO_REUSEADDR) || other.state == Socket::State::kListening);
+}
+
+std::string table_entry(Endpoint endpoint, int family) {
+  if (family == AF_INET) return fmt::format("{:08X}:{:04X}", htonl(endpoint.address), endpoint.port);
+  return fmt::format("{:08X}:{:04X}", fmt::join(as_ipv6(endpoint.address).s6_addr32, ""), endpoint.port);
+}
+
+}  // namespace
+
+in6_addr as_ipv6(uint32_t address) {
+  in6_addr wide{};
+  wide.s6_addr32[2] = address > kIpv6Elsewhere ? htonl(0xffff) : 0;
+  wide.s6_addr32[3] = htonl(address);
+  return wide;
+}
+
+int Socket::family() const { return option(SOL_SOCKET, SO_DOMAIN); }
+
+bool Socket::covers(uint32_t address) const {
+  if (local.address != INADDR_ANY) return local.address == address;
+  return address == kIpv6Loopback ? family() == AF_INET6 : option(IPPROTO_IPV6, IPV6_V6ONLY) == 0;
+}
 
 int Socket::option(int level, int name) const {
   static const std::map<std::pair<int, int>, int> defaults{
@@ -27,7 +63,7 @@ uint32_t Nodes::node_of(uint64_t namespace_inode) {
 }
 
 bool Nodes::is_local(uint32_t node, uint32_t address) const {
-  return address == INADDR_ANY || address >> 24 == IN_LOOPBACKNET ||
+  return address == INADDR_ANY || address == kIpv6Loopback || address >> 24 == IN_LOOPBACKNET ||
          std::ranges::count(nodes_[node].addresses, address) != 0;
 }
 
@@ -65,23 +101,34 @@ int Nodes::bind(Socket& socket, int descriptor, Endpoint local) {
   if (!is_local(socket.node, local.address)) return EADDRNOTAVAIL;
   if (local.port == 0) local.port = free_port(socket.node);
   std::vector<Socket*>& bound = bound_to(socket.node, local.port);
-  for (const Socket* other : bound) {
-    const auto both = [&](int name) {
-      return socket.option(SOL_SOCKET, name) != 0 && other->option(SOL_SOCKET, name) != 0;
-    };
-    const bool overlaps =
-        other->local.address == local.address || other->local.address == INADDR_ANY || local.address == INADDR_ANY;
-    if (overlaps && !both(SO_REUSEPORT) && (!both(SO_REUSEADDR) || other->state == Socket::State::kListening))
-      return EADDRINUSE;
+  std::vector<Socket*>& accepted = nodes_[socket.node].accepted[local.port];
+  std::erase_if(accepted, [&](const Socket* each) { return each->holds_port_until <= timeline_.now(); });
+  socket.local = local;
+  const auto is_in_the_way = [&](const Socket* other) { return conflict(socket, *other); };
+  if (std::ranges::any_of(bound, is_in_the_way) || std::ranges::any_of(accepted, is_in_the_way)) {
+    socket.local = {};
+    return EADDRINUSE;
   }
   wires_.name(descriptor, socket.id);
-  socket.local = local;
   bound.push_back(&socket);
   return 0;
 }
 
+Socket& Nodes::accept(Socket& listener, Socket& client) {
+  Socket& server = create_socket(listener.node);
+  server.local = client.remote;
+  server.remote = client.local;
+  server.options = listener.options;
+  server.connect_reported = true;
+  server.peer = &client;
+  client.peer = &server;
+  listener.unaccepted.push_back(&server);
+  nodes_[server.node].accepted[server.local.port].push_back(&server);
+  return server;
+}
+
 int Nodes::address(Socket& socket, Endpoint remote) {
-  if (remote.address == INADDR_ANY) remote.address = INADDR_LOOPBACK;
+  if (remote.address == INADDR_ANY) remote.address = socket.family() == AF_INET6 ? kIpv6Loopback : INADDR_LOOPBACK;
   const std::optional<uint32_t> target = route(socket.node, remote.address);
   if (!target) return ENETUNREACH;
   socket.remote = remote;
@@ -95,27 +142,25 @@ int Nodes::address(Socket& socket, Endpoint remote) {
 
 Socket* Nodes::listener(uint32_t node, Endpoint local) {
   for (Socket* each : bound_to(node, local.port))
-    if (each->state == Socket::State::kListening &&
-        (each->local.address == local.address || each->local.address == INADDR_ANY))
-      return each;
+    if (each->state == Socket::State::kListening && each->covers(local.address)) return each;
   return nullptr;
 }
 
-std::string Nodes::table(uint32_t node) const {
+std::string Nodes::table(uint32_t node, int family) const {
   using State = Socket::State;
   std::string text =
       "  sl  local_address rem_address   st tx_queue rx_queue tr tm->when retrnsmt   uid  timeout inode\n";
   for (const Socket& each : sockets_) {
-    if (each.node != node || each.state == State::kNew || each.state == State::kClosed) continue;
+    if (each.node != node || each.family() != family || each.state == State::kNew || each.state == State::kClosed)
+      continue;
     if (each.state == State::kListening && !wires_.is_open(each.id)) continue;
     const int state = each.state == State::kListening    ? TCP_LISTEN
                       : each.state == State::kConnecting ? TCP_SYN_SENT
                       : each.fin_received                ? TCP_CLOSE_WAIT
                       : each.fin_queued                  ? TCP_FIN_WAIT1
                                                          : TCP_ESTABLISHED;
-    text +=
-        fmt::format("{:4}: {:08X}:{:04X} {:08X}:{:04X} {:02X} 00000000:00000000 00:00000000 00000000 0 0 0\n", each.id,
-                    htonl(each.local.address), each.local.port, htonl(each.remote.address), each.remote.port, state);
+    text += fmt::format("{:4}: {} {} {:02X} 00000000:00000000 00:00000000 00000000 0 0 0\n", each.id,
+                        table_entry(each.local, family), table_entry(each.remote, family), state);
   }
   return text;
 }

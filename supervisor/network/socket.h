@@ -1,6 +1,8 @@
 // Socket: the state of one virtual TCP socket.
 #pragma once
 
+#include <netinet/in.h>
+
 #include <cstdint>
 #include <map>
 #include <string>
@@ -12,11 +14,18 @@
 
 namespace wavetank::supervisor {
 
-/// In host byte order.
+/// The address of ::1, the only IPv6 address that a node has. No IPv4 address begins with a zero byte.
+inline constexpr uint32_t kIpv6Loopback = 1;
+/// Stands for every IPv6 address that no node has.
+inline constexpr uint32_t kIpv6Elsewhere = 2;
+
+/// In host byte order. In an IPv6 socket, 0 is ::, and an IPv4 address is a mapped one.
 struct Endpoint {
   uint32_t address = 0;
   uint16_t port = 0;
 };
+
+in6_addr as_ipv6(uint32_t address);
 
 struct Socket {
   enum class State { kNew, kListening, kConnecting, kEstablished, kClosed };
@@ -30,7 +39,9 @@ struct Socket {
   bool connect_reported = false;               ///< connect() has returned its result
   std::map<std::pair<int, int>, int> options;  ///< by level and name
   bool resets_on_close = false;                ///< SO_LINGER with a time of 0
-  std::vector<Socket*> unaccepted;             ///< of a listener, oldest first
+  bool stopped_reading = false;                ///< by shutdown()
+  Time holds_port_until = Time::never();  ///< of an accepted connection, which ends with TIME_WAIT if it closes first
+  std::vector<Socket*> unaccepted;        ///< of a listener, oldest first
 
   io::Descriptor wire;
   Socket* peer = nullptr;
@@ -41,6 +52,7 @@ struct Socket {
   size_t unacknowledged = 0;  ///< sent while the way back was cut
   bool fin_queued = false;
   bool fin_sent = false;
+  bool closed_first = false;  ///< its FIN preceded the peer's
   bool retransmitting = false;
   Time last_arrival;  ///< of what it has sent
 
@@ -51,6 +63,10 @@ struct Socket {
 
   /// Linux's default if the program has not set it.
   int option(int level, int name) const;
+  /// AF_INET or AF_INET6.
+  int family() const;
+  /// Whether it is bound to this address, or to a wildcard that includes it.
+  bool covers(uint32_t address) const;
 };
 
 }  // namespace wavetank::supervisor

@@ -16,7 +16,10 @@ namespace {
 using State = Socket::State;
 
 constexpr size_t kSendWindow = 1 << 20;
-constexpr size_t kInitialWindow = 10 * 1448;
+constexpr size_t kSegmentSize = 1448;
+constexpr size_t kInitialWindow = 10 * kSegmentSize;
+constexpr uint64_t kWritesPerSplit = 4;
+constexpr Duration kTimeWait = 60_s;
 constexpr Duration kFirstBackoff = 200_ms;
 constexpr Duration kLongestBackoff = 120_s;
 constexpr Duration kRetransmissionLimit = 924'600_ms;  // tcp_retries2 = 15
@@ -28,6 +31,12 @@ std::string endpoint_text(Endpoint endpoint) {
 
 Duration user_timeout(const Socket& socket) { return socket.option(IPPROTO_TCP, TCP_USER_TIMEOUT) * 1_ms; }
 
+/// Linux doubles SO_RCVBUF. The receiver's wire holds one half, and the network the other.
+size_t window_of(const Socket& receiver) {
+  const int size = receiver.option(SOL_SOCKET, SO_RCVBUF);
+  return size <= 0 ? kSendWindow : std::clamp<size_t>(size, kSegmentSize, kSendWindow);
+}
+
 }  // namespace
 
 Tcp::Tcp(Timeline& timeline, StepLog& steps, const Wires& wires, Random random)
@@ -35,7 +44,7 @@ Tcp::Tcp(Timeline& timeline, StepLog& steps, const Wires& wires, Random random)
       steps_(steps),
       wires_(wires),
       random_(random),
-      nodes_(wires),
+      nodes_(timeline, wires),
       epoll_(::epoll_create1(EPOLL_CLOEXEC)),
       send_action_(steps.add_name("sends data")) {}
 
@@ -44,6 +53,14 @@ void Tcp::limit(uint32_t from, uint32_t to, uint64_t bits_per_second) { links_[{
 void Tcp::forget_connections(uint32_t node) {
   for (Socket& each : nodes_.sockets())
     if (each.node == node && each.peer != nullptr && each.peer->node != node) close(each, ECONNRESET);
+  nodes_.release_ports(node);
+}
+
+void Tcp::set_receive_buffer(Socket& socket, int size) {
+  socket.options[{SOL_SOCKET, SO_RCVBUF}] = size;
+  constexpr int kDefaultOfWire = 212'992;
+  const int half = std::min(size, kDefaultOfWire) / 2;  // the kernel doubles this value too
+  if (size > 0 && socket.wire) ::setsockopt(socket.wire.number(), SOL_SOCKET, SO_SNDBUF, &half, sizeof half);
 }
 
 bool Tcp::passes(Endpoint from, Endpoint to) { return links_[{from.address, to.address}].bits_per_second != 0; }
@@ -67,6 +84,7 @@ void Tcp::send_packet(Socket& from, size_t size, std::function<void()> arrive) {
 
 void Tcp::open(Socket& socket, io::Descriptor wire) {
   socket.wire = std::move(wire);
+  set_receive_buffer(socket, socket.option(SOL_SOCKET, SO_RCVBUF));
   socket.step_name = steps_.add_name(
       fmt::format("the connection from {} to {}", endpoint_text(socket.local), endpoint_text(socket.remote)));
   epoll_event event{EPOLLIN | EPOLLOUT | EPOLLRDHUP | EPOLLET, {.u32 = socket.id}};
@@ -105,14 +123,7 @@ void Tcp::receive_syn(Socket& client, int retries) {
   if (listener == nullptr) return close(client, ECONNREFUSED);
   io::Descriptor wire = wires_.dial(listener->id);
   if (!wire) return errno == EAGAIN ? retry_syn(client, retries) : close(client, ECONNREFUSED);
-  Socket& server = nodes_.create_socket(listener->node);
-  server.local = client.remote;
-  server.remote = client.local;
-  server.options = listener->options;
-  server.connect_reported = true;
-  server.peer = &client;
-  client.peer = &server;
-  listener->unaccepted.push_back(&server);
+  Socket& server = nodes_.accept(*listener, client);
   open(server, std::move(wire));
   establish(server);
   send_packet(server, 0, [this, &client] { client.state == State::kConnecting ? establish(client) : reset(client); });
@@ -145,7 +156,7 @@ void Tcp::read_wire(Socket& socket) {
   if (socket.state != State::kEstablished || !socket.wire) return;
   std::array<char, 1 << 16> buffer;
   bool aborted = false;
-  while (socket.unsent.size() + socket.in_flight + socket.peer->received.size() < kSendWindow ||
+  while (socket.unsent.size() + socket.in_flight + socket.peer->received.size() < window_of(*socket.peer) ||
          events_of(socket.wire.number(), 0) != 0) {
     const ssize_t size = ::recv(socket.wire.number(), buffer.data(), buffer.size(), 0);
     if (size < 0 && errno == EAGAIN) break;
@@ -157,8 +168,12 @@ void Tcp::read_wire(Socket& socket) {
     // As with TCP, the error means that the program has closed a socket with unread data.
     const bool closed = events_of(socket.wire.number(), 0) != 0;
     aborted = size < 0 || (closed && socket.resets_on_close);
+    socket.closed_first |= !socket.fin_received;
     socket.fin_queued = !aborted;
-    if (closed) socket.wire = io::Descriptor();
+    if (closed) {
+      socket.wire = io::Descriptor();
+      socket.holds_port_until = timeline_.now() + (socket.closed_first ? kTimeWait : 0_s);
+    }
     break;
   }
   if (!socket.retransmitting || socket.unacknowledged != 0) transmit(socket);
@@ -182,7 +197,19 @@ void Tcp::transmit(Socket& socket) {
   socket.in_flight += size;
   if (socket.retransmitting) socket.unacknowledged += size;
   steps_.add({timeline_.now().ns, socket.step_name, send_action_, hash_bytes(std::as_bytes(std::span(data)))});
-  send_packet(socket, size, [this, &socket, data = std::move(data), fin = socket.fin_sent] {
+  // The segments of a write usually arrive together, but sometimes the receiver wakes up between two of them.
+  if (size > kSegmentSize && random_.below(kWritesPerSplit) == 0) {
+    const size_t head = kSegmentSize * (1 + random_.below((size - 1) / kSegmentSize));
+    send_data(socket, data.substr(0, head), false);
+    socket.last_arrival += draw(random_, 50_us, 500_us);
+    data.erase(0, head);
+  }
+  send_data(socket, std::move(data), socket.fin_sent);
+}
+
+void Tcp::send_data(Socket& socket, std::string data, bool fin) {
+  const size_t size = data.size();
+  send_packet(socket, size, [this, &socket, data = std::move(data), fin] {
     socket.in_flight -= data.size();
     receive(*socket.peer, data, fin);
     if (socket.retransmitting) return;
@@ -214,6 +241,10 @@ void Tcp::receive(Socket& socket, const std::string& data, bool fin) {
 
 void Tcp::write_wire(Socket& socket) {
   active_ = true;
+  if (socket.stopped_reading) {
+    socket.received.clear();
+    read_wire(*socket.peer);
+  }
   if (!socket.received.empty()) {
     const ssize_t size = ::send(socket.wire.number(), socket.received.data(), socket.received.size(), MSG_NOSIGNAL);
     if (size < 0 && errno != EAGAIN) {
@@ -257,6 +288,9 @@ void Tcp::close(Socket& socket, int error) {
   if (std::exchange(socket.state, State::kClosed) == State::kClosed) return;
   // Discarded data must not look like the end of the stream.
   socket.error = error == 0 && !socket.received.empty() ? ECONNRESET : error;
+  socket.holds_port_until = timeline_.now();
+  // A sender behind the full window learns of the end from its next window probe.
+  if (!socket.received.empty()) timeline_.after(kFirstBackoff, [this, peer = socket.peer] { read_wire(*peer); });
   socket.wire = io::Descriptor();
   socket.unsent = socket.received = {};
   active_ = true;

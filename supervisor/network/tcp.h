@@ -25,6 +25,8 @@ class Tcp {
 
   /// Starts the handshake; the program's socket becomes writable when that ends. Returns 0 or a value of errno.
   int connect(Socket& socket, int descriptor, Endpoint remote);
+  /// SO_RCVBUF, which limits how much a peer can send while the program does not read.
+  static void set_receive_buffer(Socket& socket, int size);
   /// Applies the socket's keepalive options.
   void restart_keepalive(Socket& socket);
 
@@ -50,6 +52,7 @@ class Tcp {
   void read_wire(Socket& socket);
   void write_wire(Socket& socket);
   void transmit(Socket& socket);
+  void send_data(Socket& socket, std::string data, bool fin);
   void retransmit(Socket& socket, Time since, Duration backoff);
   void receive(Socket& socket, const std::string& data, bool fin);
   void probe(Socket& socket, uint32_t generation, int unanswered);

@@ -72,7 +72,10 @@ wavetank_clock_code:
   mov $24, %eax                 # sched_yield
   syscall
 1:mov 8(%r8), %rax
-  add (%r8), %rax
+  cmp 40(%r8), %rax
+  jge 1f
+  shlq $2, 8(%r8)
+1:add (%r8), %rax
   mov %rax, (%r8)
   mov 32(%r8), %rdx
   cmp $11, %edi
@@ -117,6 +120,13 @@ void redirect_vdso(const Thread& thread, uint64_t vdso) {
 
 }  // namespace
 
+int64_t ClockPage::Data::read() {
+  --reads_left;
+  now += read_cost;
+  if (read_cost < highest_read_cost) read_cost *= 4;
+  return now;
+}
+
 ClockPage::ClockPage(std::string path, Duration epoch)
     : path_(std::move(path)), data_(std::bit_cast<Data*>(kClockAddress)) {
   const io::Descriptor file(::open(path_.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0666));
@@ -130,7 +140,7 @@ ClockPage::ClockPage(std::string path, Duration epoch)
 Duration ClockPage::base_of(int clock) const {
   const bool shows_date =
       clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE || clock == CLOCK_REALTIME_ALARM || clock == CLOCK_TAI;
-  return shows_date ? Duration{data_->epoch} : kUptime;
+  return Duration{shows_date ? data_->epoch : data_->uptime};
 }
 
 uint64_t ClockPage::stage(std::string_view bytes) const {
@@ -145,7 +155,7 @@ void ClockPage::install_in_program(const Thread& thread) const {
   const uint64_t stack = thread.registers.rsp;
   const uint64_t path = stack - path_.size() - 1;
   thread.write(path, {path_.c_str(), path_.size() + 1});
-  const uint64_t file = thread.inject(SYS_open, {path, O_RDWR});
+  const uint64_t file = thread.inject(SYS_openat, {static_cast<uint64_t>(AT_FDCWD), path, O_RDWR});
   const uint64_t mapped =
       thread.inject(SYS_mmap, {kClockAddress, 2 * kPageSize, kClockAccess, MAP_SHARED | MAP_FIXED_NOREPLACE, file});
   if (mapped != kClockAddress) throw Uncontrollable(thread.process->program + " cannot map the virtual clock");

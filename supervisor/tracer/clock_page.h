@@ -7,9 +7,6 @@
 
 namespace wavetank::supervisor {
 
-/// The monotonic clocks' value at the start of a run.
-inline constexpr Duration kUptime = 1000_s;
-
 class ClockPage {
  public:
   /// Shared by all processes. The assembly code in clock_page.cc knows the offsets.
@@ -19,7 +16,11 @@ class ClockPage {
     int64_t reads_left;  ///< until the thread yields, so that a busy wait ends
     int64_t epoch;
     int64_t uptime;
+    int64_t highest_read_cost;
     char scratch[256];  ///< for the arguments of altered calls
+
+    /// Charges for one reading as the assembly code does, and returns `now`.
+    int64_t read();
   };
 
   /// Maps a new file at `path` into this process, at the address that it has in every process.

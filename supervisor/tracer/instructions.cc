@@ -66,7 +66,7 @@ bool Instructions::emulate(Thread& thread, ClockPage::Data& clock) {
   const std::string code = thread.read(registers.rip, 3);
   const bool rdtscp = code == "\x0f\x01\xf9";
   if (rdtscp || code.starts_with("\x0f\x31")) {
-    const uint64_t ticks = 2 * ((clock.now += clock.read_cost) + clock.uptime);
+    const uint64_t ticks = 2 * (clock.read() + clock.uptime);
     registers.rax = ticks & 0xffffffff;
     registers.rdx = ticks >> 32;
     if (rdtscp) registers.rcx = 0;

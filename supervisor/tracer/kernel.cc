@@ -13,11 +13,21 @@
 #include "supervisor/tracer/machine.h"
 
 namespace wavetank::supervisor {
+namespace {
+
+bool descends_from(const Process& process, const Process& ancestor) {
+  for (const Process* each = process.creator; each != nullptr; each = each->creator)
+    if (each == &ancestor) return true;
+  return false;
+}
+
+}  // namespace
 
 Kernel::Kernel(const Options& options)
     : options(options),
-      epoch(epoch_of(options.seed)),
-      folder(furnish_machine(epoch)),
+      epoch(epoch_of(options)),
+      folder(furnish_machine(options)),
+      space(options.folder_size),
       clock(folder + "/clock", epoch),
       timeline(options.seed),
       steps(options.keep_steps),
@@ -26,6 +36,9 @@ Kernel::Kernel(const Options& options)
       scheduler(timeline, tcp, Random(options.seed).child("scheduler")),
       cache(timeline, Random(options.seed).child("disks")) {
   ::clock_gettime(CLOCK_REALTIME_COARSE, &real_start);
+  struct stat proc {};
+  require(::stat("/proc", &proc) == 0, "find /proc");
+  proc_device = proc.st_dev;
 }
 
 Thread& Kernel::add_thread(pid_t tid, Process* process, const std::string& program) {
@@ -80,9 +93,10 @@ void Kernel::end_process(Process& process, int status) {
   process.handle = io::Descriptor();
   processes.erase(process.pid);
   scheduler.note_io();
+  space.check();  // a write through a mapping may have filled the folder
   const auto parent = static_cast<pid_t>(status_field(process_file(process.pid, "status"), "PPid:", 10));
   for (const auto& [pid, other] : std::map(processes)) {
-    if (other->threads.empty()) continue;
+    if (other->threads.empty() || (pid != parent && !descends_from(*other, process))) continue;
     // A child may have asked for a signal at its parent's death. SIGKILL takes it out of its stop.
     Thread& leader = *other->threads.front();
     if (uint64_t ignored = 0; ::ptrace(PTRACE_GETEVENTMSG, leader.tid, 0, &ignored) != 0) {
@@ -138,8 +152,13 @@ uint32_t Kernel::node_of(const Thread& thread) {
 }
 
 Machine& Kernel::machine_of(const Thread& thread) {
+  constexpr Duration kBetweenBoots = 1'013'457_ms;  // so that the monotonic clocks of two nodes cannot be compared
   const uint32_t node = node_of(thread);
-  return machines.try_emplace(node, Machine{node}).first->second;
+  return machines.try_emplace(node, Machine{node, kUptime + kBetweenBoots * node}).first->second;
+}
+
+ino_t Kernel::stream_inode(const struct stat& file) {
+  return stream_inodes.try_emplace({file.st_dev, file.st_ino}, stream_inodes.size() + 1).first->second;
 }
 
 }  // namespace wavetank::supervisor

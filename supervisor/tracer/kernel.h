@@ -7,6 +7,7 @@
 #include <string>
 #include <utility>
 
+#include "supervisor/disk/folder_space.h"
 #include "supervisor/disk/page_cache.h"
 #include "supervisor/failure.h"
 #include "supervisor/network/socket.h"
@@ -60,10 +61,13 @@ struct Kernel {
   /// The node in whose network namespace the thread is.
   uint32_t node_of(const Thread& thread);
   Machine& machine_of(const Thread& thread);
+  /// The number that programs see of a pipe or a socket.
+  ino_t stream_inode(const struct stat& file);
 
   Options options;
   Duration epoch;  ///< the true Unix time at the start
   std::string folder;
+  FolderSpace space;
   ClockPage clock;
   Timeline timeline;
   StepLog steps;
@@ -88,7 +92,9 @@ struct Kernel {
   FileDates mode_changed;
   std::map<std::pair<dev_t, ino_t>, ino_t> stream_inodes;  ///< the numbers that programs see
   std::map<dev_t, dev_t> devices;                          ///< likewise
+  dev_t proc_device = 0;
   timespec real_start{};
+  uint32_t unix_names = 0;  ///< that were chosen for sockets
 
  private:
   void wake_waiters_of_dead_owners();

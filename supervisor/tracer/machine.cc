@@ -7,17 +7,18 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "supervisor/disk/folder_space.h"
 #include "supervisor/failure.h"
-#include "supervisor/supervisor.h"
-#include "supervisor/tracer/clock_page.h"
 
 namespace wavetank::supervisor {
 
 /// There are only two days, so whatever a program derives from the date shows in any two consecutive seeds.
-Duration epoch_of(uint64_t seed) {
-  constexpr Duration kFirstEpoch = 1'800'000'000_s;
+Duration epoch_of(const Options& options) {
+  constexpr Duration kDefaultEpoch = 1'800'000'000_s;
+  constexpr Duration kEvening = 22 * 3600_s;  // a certificate that was made on the day is valid by then
   constexpr Duration kToSecondDay = 345'600_s + 4'031_s;
-  return kFirstEpoch + kToSecondDay * static_cast<int64_t>(seed % 2) + 137_ms * static_cast<int64_t>(seed % 300);
+  return (options.first_day ? *options.first_day + kEvening : kDefaultEpoch) +
+         kToSecondDay * static_cast<int64_t>(options.seed % 2) + 137_ms * static_cast<int64_t>(options.seed % 300);
 }
 
 void replace_file(const std::string& path, std::string_view text) {
@@ -26,11 +27,12 @@ void replace_file(const std::string& path, std::string_view text) {
   require(::write(file.number(), text.data(), text.size()) == std::ssize(text), "write " + path);
 }
 
-std::string furnish_machine(Duration epoch) {
+std::string furnish_machine(const Options& options) {
   std::string folder = "/dev/shm/.supervisor";
   // Two file systems, so that the supervisor's files do not change the programs' inode numbers.
-  require(::mount("tmpfs", "/dev/shm", "tmpfs", 0, nullptr) == 0 && ::mkdir(kRunFolder, 0755) == 0 &&
-              ::mkdir(folder.c_str(), 0755) == 0 && ::mount("tmpfs", folder.c_str(), "tmpfs", 0, nullptr) == 0,
+  require(::mount("tmpfs", "/dev/shm", "tmpfs", 0, FolderSpace::mount_options(options.folder_size).c_str()) == 0 &&
+              ::mkdir(kRunFolder, 0755) == 0 && ::mkdir(folder.c_str(), 0755) == 0 &&
+              ::mount("tmpfs", folder.c_str(), "tmpfs", 0, nullptr) == 0,
           "mount a folder in memory");
   const auto cover = [&](const std::string& path, std::string_view text) {
     const std::string file = folder + path.substr(path.rfind('/')) + ".cover";
@@ -38,17 +40,19 @@ std::string furnish_machine(Duration epoch) {
     require(::mount(file.c_str(), path.c_str(), nullptr, MS_BIND, nullptr) == 0 || errno == ENOENT, "replace " + path);
   };
   std::string processors;
-  std::string times = "cpu  1 0 1 1 0 0 0 0 0 0\n";
-  for (int core = 0; core < kVirtualCores; ++core) {
-    processors += fmt::format("processor\t: {}\nmodel name\t: virtual\ncpu MHz\t\t: 2000.000\n\n", core);
-    times += fmt::format("cpu{} 1 0 1 1 0 0 0 0 0 0\n", core);
-  }
+  for (int core = 0; core < kVirtualCores; ++core)
+    processors += fmt::format(
+        "processor\t: {0}\nmodel name\t: virtual\ncpu MHz\t\t: 2000.000\nphysical id\t: 0\ncore id\t\t: {0}\n"
+        "cpu cores\t: {1}\n\n",
+        core, kVirtualCores);
   cover("/proc/cpuinfo", processors);
-  cover("/proc/stat", fmt::format("{}btime {}\n", times, (epoch - kUptime) / 1_s));
-  cover("/proc/meminfo", fmt::format("MemTotal: {0} kB\nMemFree: {1} kB\nMemAvailable: {1} kB\n", kVirtualMemory / 1024,
-                                     kVirtualFreeMemory / 1024));
+  std::string memory = fmt::format("MemTotal: {0} kB\nMemFree: {1} kB\nMemAvailable: {1} kB\n", kVirtualMemory / 1024,
+                                   kVirtualFreeMemory / 1024);
+  for (const char* label : {"Buffers", "Cached", "SwapCached", "Active", "Inactive", "SwapTotal", "SwapFree", "Dirty",
+                            "Writeback", "Mapped", "Shmem", "Slab", "SReclaimable"})
+    memory += fmt::format("{}: 0 kB\n", label);
+  cover("/proc/meminfo", memory);
   cover("/proc/loadavg", "0.00 0.00 0.00 1/1 1\n");
-  cover("/proc/sys/kernel/random/boot_id", "00000000-0000-4000-8000-000000000000\n");
   for (const std::string name : {"online", "possible", "present"})
     cover("/sys/devices/system/cpu/" + name, fmt::format("0-{}\n", kVirtualCores - 1));
   require(::mount("tmpfs", "/sys/fs/cgroup", "tmpfs", MS_RDONLY, nullptr) == 0 || errno == ENOENT,

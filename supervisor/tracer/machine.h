@@ -5,6 +5,7 @@
 #include <string>
 #include <string_view>
 
+#include "supervisor/supervisor.h"
 #include "wavetank/time.h"
 
 namespace wavetank::supervisor {
@@ -14,10 +15,11 @@ inline constexpr uint64_t kVirtualMemory = uint64_t{8} << 30;
 inline constexpr uint64_t kVirtualFreeMemory = uint64_t{6} << 30;
 
 /// The Unix time at which a run starts. Neighbouring seeds differ in both the date and the time of day.
-Duration epoch_of(uint64_t seed);
+Duration epoch_of(const Options& options);
 
-/// Mounts kRunFolder and the stand-ins for files in /proc and /sys. Returns a folder for the supervisor's own files.
-std::string furnish_machine(Duration epoch);
+/// Mounts kRunFolder and the constant stand-ins for files in /proc and /sys. Returns a folder for the supervisor's own
+/// files.
+std::string furnish_machine(const Options& options);
 
 /// Programs that have the old file open keep its contents.
 void replace_file(const std::string& path, std::string_view text);

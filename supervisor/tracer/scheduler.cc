@@ -2,6 +2,7 @@
 #include "supervisor/tracer/scheduler.h"
 
 #include "supervisor/failure.h"
+#include "supervisor/tracer/idle_loop.h"
 
 namespace wavetank::supervisor {
 namespace {
@@ -17,6 +18,7 @@ void Scheduler::remove(Thread& thread) {
   wake(thread);
   std::erase(runnable_, &thread);
   thread.unwatch();
+  thread.call.fifo_end = io::Descriptor();
   thread.ended = true;
 }
 
@@ -26,6 +28,7 @@ void Scheduler::block(Thread& thread, Time until) {
   thread.wake_at = until;
   std::erase(runnable_, &thread);
   if (!thread.watched.empty()) watchers_.push_back(&thread);
+  if (thread.idle_loop) spinners_.push_back(&thread);
   arm(thread);
 }
 
@@ -43,7 +46,13 @@ void Scheduler::arm(Thread& thread) {
 void Scheduler::wake(Thread& thread) {
   if (!std::exchange(thread.waiting, false)) return;
   if (!thread.watched.empty()) std::erase(watchers_, &thread);
+  if (thread.idle_loop) std::erase(spinners_, &thread);
   runnable_.push_back(&thread);
+}
+
+void Scheduler::wake_spinners() {
+  for (Thread* thread : std::vector(spinners_))
+    if (thread->idle_loop && may_leave(*thread, *thread->idle_loop)) wake(*thread);
 }
 
 void Scheduler::poll_descriptors() {
@@ -77,6 +86,7 @@ Thread* Scheduler::choose() {
 }
 
 Thread& Scheduler::next() {
+  wake_spinners();
   for (bool polled = false;;) {
     timeline_.run_due();
     if (tcp_.take_activity() || io_changed_) {
@@ -87,7 +97,10 @@ Thread& Scheduler::next() {
     if (!polled)
       io_changed_ = true;  // a call that is not trapped, such as epoll_ctl, may have made a descriptor ready
     else if (timeline_.next() == Time::never())
-      throw Uncontrollable("all threads wait without a timeout");
+      throw Uncontrollable(spinners_.empty()
+                               ? "all threads wait without a timeout"
+                               : spinners_.front()->process->program +
+                                     " spins in an endless loop, and all other threads wait without a timeout");
     else
       timeline_.advance_to(timeline_.next());
   }

@@ -15,7 +15,8 @@ class Scheduler {
 
   void add(Thread& thread) { runnable_.push_back(&thread); }
   void remove(Thread& thread);
-  /// The thread waits until `until`, until a descriptor that it watches is ready, or until wake().
+  /// The thread waits until `until`, until a descriptor that it watches is ready, until it may leave its idle loop,
+  /// or until wake().
   void block(Thread& thread, Time until);
   void wake(Thread& thread);
   /// A watched descriptor may have become ready.
@@ -31,6 +32,7 @@ class Scheduler {
 
  private:
   void arm(Thread& thread);
+  void wake_spinners();
   Thread* choose();
 
   Timeline& timeline_;
@@ -38,6 +40,7 @@ class Scheduler {
   Random random_;
   std::vector<Thread*> runnable_;
   std::vector<Thread*> watchers_;
+  std::vector<Thread*> spinners_;
   bool io_changed_ = false;
   // Buffers, kept to avoid allocations.
   std::vector<Thread*> candidates_;

@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include <bit>
+#include <climits>
 #include <cstddef>
 
 #include "supervisor/failure.h"
@@ -52,6 +53,14 @@ std::string Thread::read(uint64_t address, size_t size) const {
   std::string bytes(size, '\0');
   read(address, bytes.data(), size);
   return bytes;
+}
+
+std::string Thread::read_text(uint64_t address) const {
+  constexpr size_t kUsualSize = 256;
+  std::string text = read(address, kUsualSize);
+  if (text.find('\0') == std::string::npos) text = read(address, PATH_MAX);
+  text.resize(std::min(text.find('\0'), text.size()));
+  return text;
 }
 
 void Thread::write(uint64_t address, std::string_view bytes) const {

@@ -22,12 +22,18 @@ namespace wavetank::supervisor {
 
 struct Thread;
 
+/// The monotonic clocks' value at the start of a run, for the harness and the first node.
+inline constexpr Duration kUptime = 1000_s;
+
 /// The clock and the disk of a node. The harness has a machine of its own, in whichever node its threads are.
 struct Machine {
   uint32_t node = ~0U;
+  Duration uptime = kUptime;  ///< what its monotonic clocks show beyond the time since the start of the run
+  uint32_t boots = 0;         ///< after power failures
   Duration skew = {};
   std::optional<uint32_t> label = {};  ///< once its disk is watched (see control.h)
   bool asks = false;
+  std::set<ino_t> filled = {};                        ///< the files that have met the full disk
   std::set<std::tuple<int, dev_t, ino_t>> used = {};  ///< the kinds of notice that were considered for each file
 };
 
@@ -44,6 +50,7 @@ struct Process {
   bool stalled = false;          ///< by the scheduler
   bool leader_first = false;     ///< Linux offers a signal to the leader before any other thread
   Thread* vfork_parent = nullptr;
+  const Process* creator = nullptr;
 };
 
 /// The state of one system call, from its first attempt to its end.
@@ -58,6 +65,16 @@ struct CallState {
   bool by_date = false;  ///< the deadline is a date
   bool asking = false;   ///< it waits for the harness to set `disk_error`
   std::optional<int> disk_error = {};
+  uint64_t write_limit = UINT64_MAX;  ///< the bytes for which the disk has room
+  ino_t fifo = 0;                     ///< that it waits to open
+  io::Descriptor fifo_end{};          ///< stands for the thread meanwhile
+};
+
+/// A cycle of instructions that leaves registers and memory as they were (see idle_loop.h).
+struct IdleLoop {
+  size_t length = 0;                     ///< in instructions
+  std::vector<uint64_t> addresses = {};  ///< of the memory that it uses
+  std::string contents = {};
 };
 
 /// Every thread but the running one is in a ptrace stop, usually at the entry of a system call.
@@ -72,7 +89,9 @@ struct Thread {
   std::vector<io::Descriptor> copies;  ///< of the descriptors on which the call waits
   std::vector<pollfd> watched;         ///< one for each copy
   bool waiting = false;
-  bool suspended = false;  ///< in vfork()
+  std::optional<IdleLoop> idle_loop;  ///< in which it waits
+  bool interrupted = false;           ///< the tracer's SIGSTOP may still be pending
+  bool suspended = false;             ///< in vfork()
   bool ended = false;
   bool signalled = false;          ///< a signal may be pending
   Time wake_at = Time::never();    ///< of the current wait
@@ -89,6 +108,8 @@ struct Thread {
   void read(uint64_t address, void* to, size_t size) const;
   void write(uint64_t address, std::string_view bytes) const;
   std::string read(uint64_t address, size_t size) const;
+  /// A path or another string that ends with a zero byte.
+  std::string read_text(uint64_t address) const;
   template <class T>
   T get(uint64_t address) const {
     T value{};

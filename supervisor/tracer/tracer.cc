@@ -6,68 +6,20 @@
 #include <sys/prctl.h>
 #include <sys/ptrace.h>
 #include <sys/syscall.h>
-#include <sys/time.h>
 #include <sys/wait.h>
 
+#include "supervisor/tracer/idle_loop.h"
 #include "supervisor/tracer/instructions.h"
+#include "supervisor/tracer/watchdog.h"
 
 namespace wavetank::supervisor {
 namespace {
 
+/// Each reading of the clock costs four times as much as the one before, until the thread makes a call. A loop that
+/// calibrates itself by the clock, as .NET's does, would otherwise multiply its work in dozens of rounds.
 constexpr Duration kClockReadCost = 250_ns;
+constexpr Duration kHighestClockReadCost = 4_us;
 constexpr int64_t kClockReadsPerYield = 2000;
-constexpr Duration kWatchdogPeriod = 200_ms;
-
-/// Interrupts waitpid() regularly, to notice a thread that does not reach its next call.
-class Watchdog {
- public:
-  explicit Watchdog(Duration limit) : limit_(limit) {
-    struct sigaction tick {};
-    tick.sa_handler = [](int) {};
-    ::sigaction(SIGALRM, &tick, nullptr);
-    set_period(kWatchdogPeriod);
-  }
-  Watchdog(const Watchdog&) = delete;
-  ~Watchdog() { set_period(0_s); }
-
-  void restart() {
-    first_cpu_time_.reset();
-    asleep_ = 0_s;
-  }
-
-  /// A busy machine does not alarm it, because a thread that waits for a core neither computes nor sleeps.
-  void inspect(const Thread& thread) {
-    const std::string stat = process_file(thread.tid, "stat");
-    char state = 0;
-    int64_t user_ticks = 0;
-    int64_t system_ticks = 0;
-    std::sscanf(stat.c_str() + (stat.rfind(')') + 1), " %c %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %ld %ld", &state,
-                &user_ticks, &system_ticks);
-    const Duration cpu_time = (user_ticks + system_ticks) * 10_ms;
-    if (!first_cpu_time_) first_cpu_time_ = cpu_time;
-    if (state != 'R' && state != 'D') asleep_ += kWatchdogPeriod;
-    if (thread.process->is_harness) return;
-    if (cpu_time - *first_cpu_time_ > limit_)
-      throw Uncontrollable(fmt::format(
-          "{} computed for {} without a system call. In virtual time, threads switch only at system calls, so a loop "
-          "that waits for another thread must sleep or yield",
-          thread.process->program, to_string(limit_)));
-    if (asleep_ > limit_)
-      throw Uncontrollable(fmt::format("{} waits in system call {} in a way that virtual time does not support",
-                                       thread.process->program,
-                                       std::atoi(process_file(thread.tid, "syscall").c_str())));
-  }
-
- private:
-  static void set_period(Duration period) {
-    const itimerval timer{{0, period / 1_us}, {0, period / 1_us}};
-    ::setitimer(ITIMER_REAL, &timer, nullptr);
-  }
-
-  Duration limit_;
-  std::optional<Duration> first_cpu_time_;
-  Duration asleep_;
-};
 
 [[noreturn]] void be_harness(const std::function<int()>& harness, const CallHandling& calls,
                              const Options& options) noexcept {
@@ -104,6 +56,7 @@ class Tracer {
   /// Runs the thread until it waits, ends or is preempted.
   void take_turn(Thread& thread) {
     kernel_.clock.data().epoch = (kernel_.epoch + thread.process->machine->skew).ns;
+    kernel_.clock.data().uptime = thread.process->machine->uptime.ns;
     do {
       thread.unwatch();
       const long call = thread.in_call ? thread.call_number() : -1;
@@ -118,19 +71,30 @@ class Tracer {
       ClockPage::Data& clock = kernel_.clock.data();
       clock.now = kernel_.timeline.now().ns;
       clock.read_cost = thread.process->is_harness ? 0 : kClockReadCost.ns;
+      clock.highest_read_cost = kHighestClockReadCost.ns;
       clock.reads_left = kClockReadsPerYield;
       resume(thread, call);
       kernel_.timeline.advance_to(Time{clock.now});
     } while (thread.in_call && kernel_.scheduler.charge(thread));
+    if (!thread.idle_loop) return;
+    kernel_.timeline.advance_to(kernel_.timeline.now() + kClockReadCost);  // two spinning threads must not stop time
+    kernel_.scheduler.block(thread, Time::never());
   }
 
  private:
   void resume(Thread& thread, long call) {
     watchdog_.restart();
+    // A thread that was woken in vain is back in its loop at once.
+    const std::optional<IdleLoop> left = std::exchange(thread.idle_loop, std::nullopt);
+    size_t steps = left ? 8 * std::max<size_t>(left->length, 16) : 0;
     for (int signal = 0;;) {
-      ::ptrace(PTRACE_CONT, thread.tid, 0, signal);
+      SteppingResult stepped = steps != 0 ? find_idle_loop(thread, std::exchange(steps, 0)) : SteppingResult();
+      thread.idle_loop = std::move(stepped.loop);
+      if (thread.idle_loop) return;
+      if (!stepped.other_stop) ::ptrace(PTRACE_CONT, thread.tid, 0, signal);
       if (call == SYS_exit_group) return kernel_.reap(*thread.process);
-      const int status = await(thread, signal != 0 || call == SYS_execve || call == SYS_execveat);
+      const int status = stepped.other_stop ? *stepped.other_stop
+                                            : await(thread, signal != 0 || call == SYS_execve || call == SYS_execveat);
       signal = 0;
       if (!WIFSTOPPED(status)) {
         if (thread.tid == thread.process->pid) return kernel_.end_process(*thread.process, status);
@@ -138,9 +102,8 @@ class Tracer {
       }
       switch (status >> 16) {
         case PTRACE_EVENT_SECCOMP:
-          thread.load_registers();
-          thread.in_call = true;
-          return;
+          if (enter_call(thread)) return;
+          break;
         case PTRACE_EVENT_CLONE:
         case PTRACE_EVENT_FORK:
         case PTRACE_EVENT_VFORK:
@@ -149,10 +112,28 @@ class Tracer {
           prepare_program(thread);
           break;
         default:
-          if (WSTOPSIG(status) != SIGSEGV || !instructions_.emulate(thread, kernel_.clock.data()))
+          if (WSTOPSIG(status) == SIGSTOP) {  // a program's own is never sent
+            thread.interrupted = false;
+            steps = watchdog_.step_budget();
+          } else if (WSTOPSIG(status) != SIGSEGV || !instructions_.emulate(thread, kernel_.clock.data())) {
             signal = WSTOPSIG(status);
+          } else if (kernel_.clock.data().reads_left < 0) {
+            return;  // a loop around rdtsc yields like one around clock_gettime()
+          }
       }
     }
+  }
+
+  /// A pending interrupt would disturb the call, so the thread first steps back and takes it.
+  static bool enter_call(Thread& thread) {
+    constexpr int kCallInstructionSize = 2;
+    thread.load_registers();
+    thread.in_call = !std::exchange(thread.interrupted, false);
+    if (thread.in_call) return true;
+    thread.registers.rax = std::exchange(thread.registers.orig_rax, -1);
+    thread.registers.rip -= kCallInstructionSize;
+    thread.store_registers();
+    return false;
   }
 
   /// A signal or execve() may end the thread's siblings, which Linux reports first.
@@ -163,7 +144,9 @@ class Tracer {
       if (tid == thread.tid) return status;
       if (tid > 0) continue;
       require(errno == EINTR, "wait for a thread");
-      watchdog_.inspect(thread);
+      if (!watchdog_.inspect(thread)) continue;
+      thread.interrupted = true;
+      ::tgkill(thread.process->pid, thread.tid, SIGSTOP);
     }
   }
 
@@ -173,8 +156,10 @@ class Tracer {
     Thread& child = kernel_.add_thread(static_cast<pid_t>(tid), (flags & CLONE_THREAD) != 0 ? parent.process : nullptr,
                                        parent.process->program);
     child.await_stop();
-    if (child.process != parent.process)
+    if (child.process != parent.process) {
+      child.process->creator = parent.process;
       child.process->machine = parent.process->is_harness ? &kernel_.machine_of(child) : parent.process->machine;
+    }
     child.process->has_executed = parent.process->has_executed;
     if ((flags & CLONE_CHILD_CLEARTID) != 0) child.clear_tid = parent.arguments()[3];
     if ((flags & CLONE_VFORK) == 0) return;

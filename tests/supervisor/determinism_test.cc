@@ -106,13 +106,22 @@ TEST_F(Supervised, a_loop_that_reads_the_clock_lets_other_threads_run) {
   EXPECT_EQ(as_program(probe).notes, "done=1 ");
 }
 
+TEST_F(Supervised, an_unknown_call_fails_with_enosys_and_the_trace_names_it_once) {
+  const Observed observed = as_program([] {
+    for (const long number : {SYS_semop, SYS_semop, SYS_clone3, 999}) note("call", ::syscall(number, -1, nullptr, 0));
+  });
+  EXPECT_EQ(observed.error + observed.notes, "call=ENOSYS call=ENOSYS call=ENOSYS call=ENOSYS ");
+  std::string names;
+  for (const UnknownCall& call : observed.trace.unknown_calls) names += call.name + " ";
+  EXPECT_EQ(names, "semop 999 ");
+}
+
 TEST_F(Supervised, what_cannot_be_controlled_ends_the_run_with_its_reason) {
-  const auto spin = [] { ::execl("/bin/sh", "sh", "-c", "while :; do :; done", nullptr); };
+  const auto spin = [] { ::execl("/bin/sh", "sh", "-c", "while :; do i=$((i + 1)); done", nullptr); };
   EXPECT_TRUE(
       as_program(spin, {.spin_limit = 200_ms}).error.starts_with("sh computed for 200ms without a system call"));
-  EXPECT_TRUE(as_program([] {
-                ::syscall(SYS_semop, -1, nullptr, 0);
-              }).error.ends_with("uses the system call semop, which virtual time does not support"));
+  EXPECT_EQ(as_program([] { asm volatile("1: jmp 1b"); }).error,
+            "the harness spins in an endless loop, and all other threads wait without a timeout");
   EXPECT_EQ(as_program(::pause).error, "all threads wait without a timeout");
 }
 

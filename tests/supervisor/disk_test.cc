@@ -24,63 +24,47 @@ namespace {
 
 using DiskStates = std::set<std::string>;
 
-int put_text(const char* name, const std::string& text, int flags = 0) {
-  const int file = ::open(name, O_RDWR | O_CREAT | flags, 0644);
-  if (file < 0 || ::write(file, text.data(), text.size()) < 0) note("write", -1);
-  return file;
-}
-
-void run_on_node(const Probe& program) { ::waitpid(spawn(program), nullptr, 0); }
-
-/// Returns the pipe with the notices.
-int watch_own_disk() {
-  std::array<int, 2> pipe{};
-  if (::pipe2(pipe.data(), O_NONBLOCK | O_CLOEXEC) == 0) watch_disk(pipe[1], 0);
-  return pipe[0];
-}
-
-/// The harness starts in a folder that has the durable file `f`, with the text "old".
-std::string with_disk(const Probe& harness, uint64_t seed = 1) {
-  const auto probe = [&] {
-    std::filesystem::current_path(kRunFolder);
-    std::filesystem::create_directories("shared/remote");
-    std::filesystem::current_path("shared");
-    ::close(put_text("f", "old"));
-    watch_own_disk();
-    harness();
-  };
-  const Observed observed = as_harness(probe, {.seed = seed, .disk_faults = true});
-  return observed.error + observed.notes;
-}
-
-/// Notes "NAME:TEXT=SIZE", with one letter for each run of equal ones.
+/// Notes "NAME:TEXT=SIZE", with one letter for each run of equal ones, and 0 for zero bytes.
 void note_files() {
   for (const char* name : {"f", "g", "d/g", "remote/g"})
     if (std::ifstream file{name}) {
       std::string text;
       std::getline(file, text);
       const long size = std::ssize(text);
+      std::ranges::replace(text, '\0', '0');
       text.erase(std::unique(text.begin(), text.end()), text.end());
       note(fmt::format("{}:{}", name, text), size);
     }
 }
 
-DiskStates states_after(const Probe& program, uint64_t seeds = 6) {
+DiskStates states_after(const Probe& program, int failures = 100) {
+  const std::string notes = with_disk([&] {
+    for (int i = 0; i < failures; ++i) {
+      for (const char* name : {"g", "d", "remote/g"}) std::filesystem::remove_all(name);
+      ::close(put_text("f", "old", O_TRUNC));
+      run_on_node(program), power_off(), note_files(), note("|", 0);
+    }
+  });
   DiskStates states;
-  for (uint64_t seed = 1; seed <= seeds; ++seed)
-    states.insert(with_disk([&] { run_on_node(program), power_off(), note_files(); }, seed));
+  for (size_t at = 0, end = 0; (end = notes.find("|=0 ", at)) != std::string::npos; at = end + 4)
+    states.insert(notes.substr(at, end - at));
   return states;
 }
 
 TEST_F(Supervised, a_power_failure_loses_what_was_not_synced) {
   EXPECT_EQ(states_after([] { ::fsync(put_text("f", "er", O_APPEND)), put_text("f", "x", O_APPEND); }),
-            DiskStates{"f:older=5 "});
-  EXPECT_EQ(states_after([] { put_text("f", "new", O_TRUNC); }), DiskStates{"f:=0 "});
-  EXPECT_EQ(states_after([] { ::mkdir("d/", 0755), put_text("d/g", "x"); }),
+            (DiskStates{"f:older=5 ", "f:older0=6 ", "f:olderx=6 "}));
+  EXPECT_EQ(states_after([] { put_text("f", "new", O_TRUNC); }),
+            (DiskStates{"f:old=3 ", "f:=0 ", "f:0=3 ", "f:new=3 "}));
+  EXPECT_EQ(states_after([] { std::ignore = ::ftruncate(put_text("f", "ne"), 2); }),
+            (DiskStates{"f:old=3 ", "f:ol=2 ", "f:ne=2 "}));
+  EXPECT_EQ(states_after([] { ::mkdir("d/", 0755), put_text("d/g", ""); }),
             (DiskStates{"f:old=3 ", "f:old=3 d/g:=0 "}));
-  EXPECT_EQ(states_after([] { put_text("f", "x", O_APPEND), ::fsync(put_text("g", "y")); }),
-            DiskStates{"f:old=3 g:y=1 "});
-  EXPECT_EQ(states_after([] { put_text("remote/g", "x"), ::unlink("f"); }, 1), DiskStates{"remote/g:x=1 "});
+  EXPECT_EQ(states_after([] { put_text("f", "n"), ::fsync(put_text("g", "y")); }),
+            (DiskStates{"f:old=3 g:y=1 ", "f:nld=3 g:y=1 "}));
+  EXPECT_EQ(states_after([] { put_text("remote/g", "x"), ::unlink("f"); }),
+            (DiskStates{"f:old=3 remote/g:x=1 ", "remote/g:x=1 "}));
+  EXPECT_EQ(states_after([] { ::unlink("f"), ::fsync(::open(".", O_RDONLY)); }, 10), DiskStates{""});
 }
 
 TEST_F(Supervised, every_way_of_syncing_keeps_a_write) {
@@ -96,7 +80,7 @@ TEST_F(Supervised, every_way_of_syncing_keeps_a_write) {
                               *static_cast<char*>(page) = 'x';
                               ::msync(page, 1, MS_SYNC);
                             }};
-  for (const Probe& each : programs) EXPECT_EQ(states_after(each, 2), DiskStates{"f:old=3 g:x=1 "}) << &each - programs;
+  for (const Probe& each : programs) EXPECT_EQ(states_after(each, 6), DiskStates{"f:old=3 g:x=1 "}) << &each - programs;
 }
 
 TEST_F(Supervised, replacing_a_file_needs_a_sync_of_its_contents_and_of_its_folder) {
@@ -107,9 +91,9 @@ TEST_F(Supervised, replacing_a_file_needs_a_sync_of_its_contents_and_of_its_fold
       if (folder) ::fsync(::open(".", O_RDONLY));
     });
   };
-  EXPECT_EQ(states(false, false), (DiskStates{"f:old=3 ", "f:=0 "}));
+  EXPECT_EQ(states(false, false), (DiskStates{"f:old=3 ", "f:old=3 g:=0 ", "f:=0 ", "f:0=3 ", "f:new=3 "}));
   EXPECT_EQ(states(true, false), (DiskStates{"f:old=3 g:new=3 ", "f:new=3 "}));
-  EXPECT_EQ(states(false, true), DiskStates{"f:=0 "});
+  EXPECT_EQ(states(false, true), (DiskStates{"f:=0 ", "f:0=3 ", "f:new=3 "}));
   EXPECT_EQ(states(true, true), DiskStates{"f:new=3 "});
 }
 
@@ -162,7 +146,7 @@ TEST_F(Supervised, an_operation_that_the_harness_fails_has_no_effect) {
     pollfd notices{watch_own_disk(), POLLIN, 0};
     ask_first(true);
     spawn([] {
-      const int file = put_text("f", "new", O_APPEND);
+      const int file = put_text("f", "n", O_APPEND);
       put_text("f", "e");  // it needs no space
       put_text("g", "new");
       char byte = 0;
@@ -179,6 +163,32 @@ TEST_F(Supervised, an_operation_that_the_harness_fails_has_no_effect) {
     note_files();
   };
   EXPECT_EQ(with_disk(probe), "write=ENOSPC write=ENOSPC read=EIO truncate=EIO rename=EIO remove=EIO sync=0 f:eld=3 ");
+}
+
+TEST_F(Supervised, a_full_disk_can_write_a_part_once) {
+  const auto probe = [] {
+    pollfd notices{watch_own_disk(), POLLIN, 0};
+    ask_first(true);
+    spawn([] {
+      const int file = ::open("f", O_WRONLY | O_APPEND);
+      for (int i = 0; i < 2; ++i) note("write", ::write(file, "ne", 2));
+    });
+    for (DiskNotice each; ::poll(&notices, 1, 1000) > 0 && ::read(notices.fd, &each, sizeof each) > 0;)
+      answer_disk(each.thread, ENOSPC);
+    note_files();
+  };
+  DiskStates states;
+  for (uint64_t seed = 1; seed <= 12; ++seed) states.insert(with_disk(probe, seed));
+  EXPECT_EQ(states, (DiskStates{"write=ENOSPC write=ENOSPC f:old=3 ", "write=1 write=ENOSPC f:oldn=4 "}));
+}
+
+TEST_F(Supervised, a_power_failure_restarts_the_monotonic_clock_and_changes_the_boot_id) {
+  const auto program = [] {
+    std::string boot;
+    std::ifstream("/proc/sys/kernel/random/boot_id") >> boot;
+    note(boot.substr(boot.size() - 1), monotonic_time() / 1_s);
+  };
+  EXPECT_EQ(with_disk([&] { run_on_node(program), power_off(), run_on_node(program); }), "0=1000 1=20 ");
 }
 
 TEST_F(Supervised, a_jump_of_the_clock_changes_only_the_date_of_its_node) {
@@ -251,8 +261,9 @@ TEST_F(Supervised, DISABLED_sqlite_survives_twenty_power_failures_if_it_syncs) {
   constexpr std::string_view kPrelude = R"sh(
 sql() {{ sqlite3 -bail -cmd '.output /dev/null' -cmd 'PRAGMA journal_mode={}; PRAGMA synchronous={}; PRAGMA wal_autocheckpoint=30' -cmd .output db; }}
 intact() {{ [ "$(echo 'PRAGMA integrity_check;' | sql)" = ok ]; }})sh";
-  for (const char* journal : {"DELETE", "WAL"}) {
-    EXPECT_EQ(power_failures_of(fmt::format(kPrelude, journal, "FULL")), "committed=1 survived=1 ");
+  // A rollback journal commits by its deletion, which only EXTRA syncs.
+  for (const auto& [journal, syncing] : {std::pair("DELETE", "EXTRA"), {"WAL", "FULL"}}) {
+    EXPECT_EQ(power_failures_of(fmt::format(kPrelude, journal, syncing)), "committed=1 survived=1 ");
     EXPECT_EQ(power_failures_of(fmt::format(kPrelude, journal, "OFF")), "committed=1 survived=0 ");
   }
 }

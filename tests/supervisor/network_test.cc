@@ -2,6 +2,8 @@
 #include <netinet/tcp.h>
 #include <sched.h>
 
+#include <thread>
+
 #include "supervisor/control.h"
 #include "tests/supervisor/probe.h"
 
@@ -119,6 +121,40 @@ TEST_F(Supervised, a_slow_link_delivers_at_its_rate) {
     nodes.note_seconds();
   };
   EXPECT_EQ(on_two_nodes(probe), "after=10 ");
+}
+
+TEST_F(Supervised, a_write_of_several_segments_sometimes_arrives_in_pieces) {
+  const auto probe = [](const TwoNodes& nodes) {
+    int whole = 0;
+    for (int i = 0; i < 40; ++i) {
+      send_bytes(nodes.client, 2000);
+      long size = read_some(nodes.server);
+      whole += size == 2000 ? 1 : 0;
+      while (size < 2000) size += read_some(nodes.server);
+    }
+    note("some", whole > 0 && whole < 40 ? 1 : 0);
+  };
+  EXPECT_EQ(on_two_nodes(probe), "some=1 ");
+}
+
+TEST_F(Supervised, a_sender_behind_a_full_window_is_reset_after_its_peer_lost_power) {
+  const auto probe = [](const TwoNodes& nodes) {
+    const std::jthread sender([&] { send_bytes(nodes.server, 8 << 20), nodes.note_seconds(); });
+    sleep_for(2_s);
+    power_off();
+  };
+  EXPECT_EQ(on_two_nodes(probe), "after=2 ");
+}
+
+TEST_F(Supervised, time_wait_ends_after_a_minute) {
+  const auto probe = [](const TwoNodes&) {
+    const int listener = listen_at(81);
+    connect_to(::socket(AF_INET, SOCK_STREAM, 0), "127.0.0.1", 81);
+    ::close(::accept(listener, nullptr, nullptr));
+    ::close(listener);
+    for (const Duration wait : {59_s, 2_s}) sleep_for(wait), note("listens", std::min(listen_at(81), 0));
+  };
+  EXPECT_EQ(on_two_nodes(probe), "listens=EADDRINUSE listens=0 ");
 }
 
 TEST_F(Supervised, datagrams_between_nodes_end_the_run) {

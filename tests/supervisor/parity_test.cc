@@ -1,14 +1,19 @@
 // Each probe must note the same results on the real kernel and under the supervisor, however busy the machine is.
+#include <arpa/inet.h>
 #include <fcntl.h>
+#include <linux/filter.h>
 #include <linux/futex.h>
+#include <linux/seccomp.h>
 #include <netinet/tcp.h>
 #include <poll.h>
 #include <semaphore.h>
 #include <sys/epoll.h>
 #include <sys/file.h>
 #include <sys/mman.h>
+#include <sys/prctl.h>
 #include <sys/resource.h>
 #include <sys/sendfile.h>
+#include <sys/shm.h>
 #include <sys/signalfd.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
@@ -378,8 +383,89 @@ void probe_file_dates() {
   advances("file", SYS_ftruncate, file, 0L);
   advances(".", SYS_unlink, "file");
   advances("a", SYS_unlinkat, AT_FDCWD, "a/b", AT_REMOVEDIR);
-  NOTE(::rmdir("a"));
+  advances(".", SYS_creat, "e", 0600);
+  advances("e", SYS_truncate, "e", 9L);
+  advances("e", SYS_fallocate, ::open("e", O_WRONLY), 0, 0L, 99L);
+  advances("a", SYS_link, "e", "a/1");
+  advances("a", SYS_linkat, AT_FDCWD, "e", AT_FDCWD, "a/2", 0);
+  advances("a", SYS_symlink, "e", "a/3");
+  advances("a", SYS_symlinkat, "e", AT_FDCWD, "a/4");
+  advances("a", SYS_mknod, "a/5", S_IFIFO, 0);
+  advances("a", SYS_mknodat, AT_FDCWD, "a/6", S_IFIFO, 0);
+  std::string target(9, ' ');
+  const iovec buffer{target.data(), target.size()};
+  NOTE(::syscall(SYS_readlink, "a/3", target.data(), target.size()));
+  NOTE(::readlinkat(AT_FDCWD, "a/4", target.data(), target.size()));
+  NOTE(::preadv(::open("e", O_RDONLY), &buffer, 1, 95));
+  for (const char* name : {"e", "a/1", "a/2", "a/3", "a/4", "a/5", "a/6"}) ::unlink(name);
+  NOTE(::syscall(SYS_rmdir, "a"));
   NOTE(::rmdir(folder.c_str()));
+}
+
+void probe_fifos() {
+  std::string folder = "/dev/shm/fifo-XXXXXX";
+  NOTE(::chdir(::mkdtemp(folder.data())));
+  NOTE(::mkfifo("fifo", 0600));
+  NOTE(::open("fifo", O_WRONLY | O_NONBLOCK));
+  for (const bool reader_first : {true, false}) {
+    const pid_t writer = spawn([&] {
+      sleep_for(reader_first ? 20_ms : 0_ms);
+      std::ignore = ::write(::open("fifo", O_WRONLY), "hi", 2);
+    });
+    sleep_for(reader_first ? 0_ms : 20_ms);
+    const int reader = ::open("fifo", O_RDONLY);
+    NOTE(read_some(reader));
+    NOTE(read_some(reader));
+    ::close(reader);
+    NOTE(status_of(writer));
+  }
+  catch_signal(SIGALRM, 0);
+  ::ualarm(5000, 5000);
+  NOTE(::open("fifo", O_RDONLY));
+  ::ualarm(0, 0);
+  NOTE(::unlink("fifo") + ::rmdir(folder.c_str()));
+}
+
+void probe_ipv6() {
+  const auto with_name = [](decltype(::connect) call, int socket, const char* address, uint16_t port) {
+    sockaddr_in6 name{AF_INET6, htons(port)};
+    ::inet_pton(AF_INET6, address, &name.sin6_addr);
+    return call(socket, reinterpret_cast<const sockaddr*>(&name), sizeof name);
+  };
+  const auto new_socket = [] { return ::socket(AF_INET6, SOCK_STREAM, 0); };
+  for (const int only : {0, 1}) {
+    const int listener = new_socket();
+    set_option(listener, IPPROTO_IPV6, IPV6_V6ONLY, only);
+    NOTE(with_name(::bind, listener, "::", 80 + only));
+    NOTE(::listen(listener, 8));
+    for (const char* address : {"::1", "::ffff:127.0.0.1"}) {
+      const int connected = with_name(::connect, new_socket(), address, 80 + only);
+      NOTE(connected);
+      if (connected != 0) continue;
+      sockaddr_in6 peer{};
+      socklen_t size = sizeof peer;
+      std::array<char, INET6_ADDRSTRLEN> text{};
+      ::accept(listener, reinterpret_cast<sockaddr*>(&peer), &size);
+      note(::inet_ntop(AF_INET6, &peer.sin6_addr, text.data(), text.size()), size);
+    }
+    NOTE(connect_to(::socket(AF_INET, SOCK_STREAM, 0), "127.0.0.1", 80 + only));
+    NOTE(std::min(listen_at(80 + only), 0));
+  }
+  listen_at(82);
+  NOTE(with_name(::connect, new_socket(), "::1", 82));
+  NOTE(with_name(::bind, new_socket(), "2001:db8::1", 83));
+}
+
+void probe_own_filter() {
+  std::array<sock_filter, 4> rules{{BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(seccomp_data, nr)),
+                                    BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, SYS_socket, 0, 1),
+                                    BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | EACCES),
+                                    BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW)}};
+  const sock_fprog filter{4, rules.data()};
+  NOTE(::prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0));
+  NOTE(::syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER, SECCOMP_FILTER_FLAG_TSYNC, &filter));
+  NOTE(::socket(AF_INET, SOCK_STREAM, 0));
+  NOTE(std::system("sleep 0.01"));
 }
 
 void probe_robust_mutex() {
@@ -416,14 +502,19 @@ void probe_machine() {
   rusage usage{};
   struct sysinfo machine {};
   NOTE(::getrusage(RUSAGE_SELF, &usage) + ::sysinfo(&machine));
+  shmid_ds segment{};
+  NOTE(::shmctl(::shmget(IPC_PRIVATE, 1, 0600), IPC_STAT, &segment));
   NOTE(machine.freeram < machine.totalram);
 }
 
 TEST_F(Supervised, every_emulated_call_behaves_as_on_the_real_kernel) {
   std::set<std::string> seen;
-  for (const auto probe : {probe_futexes, probe_polling, probe_large_transfers, probe_messages, probe_connecting,
-                           probe_closing, probe_clocks, probe_timers, probe_interruption, probe_signals,
-                           probe_processes, probe_files, probe_file_dates, probe_robust_mutex, probe_machine}) {
+  std::vector<Probe> probes{
+      probe_futexes,    probe_polling,      probe_large_transfers, probe_messages, probe_connecting, probe_closing,
+      probe_clocks,     probe_timers,       probe_interruption,    probe_signals,  probe_processes,  probe_files,
+      probe_file_dates, probe_robust_mutex, probe_machine,         probe_fifos,    probe_own_filter};
+  if (::access("/proc/net/if_inet6", F_OK) == 0) probes.emplace_back(probe_ipv6);
+  for (const Probe& probe : probes) {
     const std::string real = on_real_kernel(probe).notes;
     ASSERT_EQ(real.find("crashed"), std::string::npos) << real;
     for (uint64_t seed = 1; seed <= 3; ++seed) {

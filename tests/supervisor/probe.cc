@@ -2,6 +2,7 @@
 #include "tests/supervisor/probe.h"
 
 #include <arpa/inet.h>
+#include <fcntl.h>
 #include <fmt/format.h>
 #include <net/if.h>
 #include <poll.h>
@@ -16,8 +17,10 @@
 #include <array>
 #include <atomic>
 #include <cstring>
+#include <filesystem>
 #include <fstream>
 
+#include "supervisor/control.h"
 #include "wavetank/codec.h"
 
 namespace wavetank::supervisor {
@@ -61,7 +64,7 @@ Observed in_namespaces(const std::function<Observed()>& work) {
   await_child([&] {
     const uid_t user = ::geteuid();
     const gid_t group = ::getegid();
-    if (::unshare(CLONE_NEWUSER | CLONE_NEWPID | CLONE_NEWNS | CLONE_NEWNET) != 0) return;
+    if (::unshare(CLONE_NEWUSER | CLONE_NEWPID | CLONE_NEWNS | CLONE_NEWNET | CLONE_NEWIPC) != 0) return;
     ::prctl(PR_SET_PDEATHSIG, SIGKILL);
     std::ofstream("/proc/self/setgroups") << "deny";
     std::ofstream("/proc/self/uid_map") << "0 " << user << " 1";
@@ -147,6 +150,33 @@ void await_events(int descriptor, int events) {
 long read_some(int descriptor) {
   std::array<char, 1 << 16> buffer;
   return ::read(descriptor, buffer.data(), buffer.size());
+}
+
+int put_text(const char* name, const std::string& text, int flags) {
+  const int file = ::open(name, O_RDWR | O_CREAT | flags, 0644);
+  if (file < 0 || ::write(file, text.data(), text.size()) < 0) note("write", -1);
+  return file;
+}
+
+void run_on_node(const Probe& program) { ::waitpid(spawn(program), nullptr, 0); }
+
+int watch_own_disk() {
+  std::array<int, 2> pipe{};
+  if (::pipe2(pipe.data(), O_NONBLOCK | O_CLOEXEC) == 0) watch_disk(pipe[1], 0);
+  return pipe[0];
+}
+
+std::string with_disk(const Probe& harness, uint64_t seed) {
+  const auto probe = [&] {
+    std::filesystem::current_path(kRunFolder);
+    std::filesystem::create_directories("shared/remote");
+    std::filesystem::current_path("shared");
+    ::close(put_text("f", "old"));
+    watch_own_disk();
+    harness();
+  };
+  const Observed observed = as_harness(probe, {.seed = seed, .disk_faults = true});
+  return observed.error + observed.notes;
 }
 
 }  // namespace wavetank::supervisor

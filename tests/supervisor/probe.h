@@ -25,6 +25,9 @@ Observed on_real_kernel(const Probe& probe);
 /// The probe is the harness, so it may configure the network.
 Observed as_harness(const Probe& probe, const Options& options = {});
 Observed as_program(const Probe& probe, const Options& options = {});
+/// As the harness of a node with disk faults, in a folder that has the durable file `f` with the text "old". Returns
+/// the error and the notes.
+std::string with_disk(const Probe& harness, uint64_t seed = 1);
 
 /// Skips its tests on a machine that forbids user namespaces.
 class Supervised : public testing::Test {
@@ -46,5 +49,11 @@ void set_option(int socket, int level, int name, int value);
 /// Waits for one of the events, without a timeout.
 void await_events(int descriptor, int events);
 long read_some(int descriptor);
+/// Returns the open file.
+int put_text(const char* name, const std::string& text, int flags = 0);
+/// In a child of the harness, until that exits.
+void run_on_node(const Probe& program);
+/// Returns the pipe with the notices.
+int watch_own_disk();
 
 }  // namespace wavetank::supervisor
