@@ -96,7 +96,7 @@ class ApplicationTest {
   scenarios::Scenario without_faults() const {
     scenarios::Scenario calm = real::without_faults_and_limits(scenario_);
     if (!searches()) calm.name = scenarios::as_scenario_name(calm.name + " without faults");
-    calm.reproduces = {};
+    calm.reproduces = {.environment = scenario_.reproduces.environment};  // results may depend on it
     calm.summary = "The runs without faults.";
     return calm;
   }

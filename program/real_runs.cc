@@ -4,6 +4,7 @@
 
 #include <fcntl.h>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -30,9 +31,11 @@
 #include "real/judge/full_timeline.h"
 #include "real/judge/judge.h"
 #include "real/record/file.h"
+#include "real/run/host_facts.h"
 #include "real/run/kept_brokers.h"
 #include "real/run/preparation.h"
 #include "real/run/virtual_time.h"
+#include "real/search/exact_seed.h"
 #include "real/search/processing_time.h"
 #include "real/search/progress_file.h"
 #include "reports/baseline.h"
@@ -59,12 +62,21 @@ uint64_t spool_key(const scenarios::RunResult& run) {
   return hash_name(fmt::format("{}\n{}\n{}", run.scenario, run.path, run.seed));
 }
 
-std::string relation_to(const scenarios::Reproduction& kept, const std::string& digest) {
-  if (kept.digest == digest) return "This is exactly the run that the reproducer recorded.";
-  return "This is not the run that the reproducer recorded: " +
-         (kept.build == build_identity()
-              ? "a program, a file, the environment or the machine differs."
-              : fmt::format("Wavetank {} made that one, and this is {}.", kept.build, build_identity()));
+std::string relation_to(const scenarios::Reproduction& kept, const real::Experiment& experiment,
+                        const real::RealOptions& options, const supervisor::Trace& trace) {
+  constexpr size_t kMostNamed = 10;
+  if (kept.digest == trace.digest) return "This is exactly the run that the reproducer recorded.";
+  const std::string start = "This is not the run that the reproducer recorded: ";
+  if (kept.build != build_identity())
+    return start + fmt::format("Wavetank {} made that one, and this is {}.", kept.build, build_identity());
+  std::vector<std::string> names = real::differing_facts(
+      kept.host, real::host_facts({experiment.setup(), options.kafka}, !options.minimal_environment, trace.host_files));
+  if (kept.host.empty() || names.empty()) return start + "the scenario or something that it does not record differs.";
+  if (names.size() > kMostNamed) {
+    names[kMostNamed - 1] = fmt::format("and {} more", names.size() - kMostNamed + 1);
+    names.resize(kMostNamed);
+  }
+  return start + fmt::format("it differs in {}.", fmt::join(names, ", "));
 }
 
 std::string real_options_text(const RealRequest& request) {
@@ -221,6 +233,7 @@ scenarios::RunResult RealRuns::run_one(const scenarios::Scenario& scenario, uint
   options.parallel_runs =
       static_cast<uint32_t>(std::clamp<size_t>(batch.scenarios.size() * batch.seeds.size(), 1, jobs_for(batch)));
   options.burst = batch.input_of(seed) == InputVariant::kBurst;
+  options.minimal_environment = scenario.reproduces.environment == "minimal";
   const std::string title = escape::terminal(fmt::format("{}, seed {}", scenario.name, seed));
   ::dprintf(terminal_.number(), "real run: %s%s\n", title.c_str(),
             options.burst                    ? ", without faults, with a burst of input"
@@ -243,15 +256,17 @@ scenarios::RunResult RealRuns::run_one(const scenarios::Scenario& scenario, uint
                                  .options = options},
                                 result);
   const bool replays = request_.command == Command::kReplay;
+  const bool has_failed = batch.origin.empty() && !replays && scenarios::is_failure(result, scenario.expect.violated);
+  const bool needs_reproducer = has_failed && scenario.reproduces.mode.empty() && !request_.failures.empty();
   if (options.keep_steps ||
-      (batch.origin.empty() && !replays && scenarios::is_failure(result, scenario.expect.violated)))
+      (has_failed && !(needs_reproducer && real::adopt_minimal_run(*experiment, options, result, outcome.record))))
     real::check_exactness(*experiment, options, outcome.trace, result);
   // A second replay catches more of the rare differences, and costs far less than a second test.
   if (request_.check_determinism > Probability::never() && result.real && result.real->exact)
     real::check_exactness(*experiment, options, outcome.trace, result);
   if (const scenarios::Reproduction& kept = scenario.reproduces;
       outcome.record && options.deterministic && !kept.mode.empty() && kept.seed == seed) {
-    const std::string text = relation_to(kept, outcome.trace.digest);
+    const std::string text = relation_to(kept, *experiment, options, outcome.trace);
     options.progress(text);
     result.caveats.insert(result.caveats.begin(), text);
   }
@@ -278,6 +293,7 @@ void RealRuns::begin_test() {
   if (!options_.kafka.java.empty() && !options_.deterministic)
     options_.kafka.prepared = real::prepared_folder(options_.kafka);
   options_.relay_services = true;
+  options_.usual_calls.clear();
 }
 
 void RealRuns::keep_brokers(bool keep) {
@@ -309,6 +325,9 @@ scenarios::SuiteResult RealRuns::run(const RealBatch& batch) {
   if (request_.command == Command::kReplay && !batch.preparatory && !suite.runs.empty())
     if (const Result<real::Record> record = record_of(suite.runs.front()))
       fmt::print("{}\n", real::full_timeline(*record, Time{} + replay_until_));
+  for (const scenarios::RunResult& result : suite.runs)
+    if (batch.preparatory && result.real)
+      std::ranges::copy(result.real->unknown_calls, std::back_inserter(options_.usual_calls));
   uint64_t failing = 0;
   for (scenarios::RunResult& result : suite.runs)
     for (const scenarios::Scenario& scenario : batch.scenarios)

@@ -3,12 +3,14 @@
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
+#include <ctime>
 #include <filesystem>
 
 #include "cli/commands.h"
 #include "cli/files.h"
 #include "cli/options.h"
 #include "cli/output.h"
+#include "env/calendar.h"
 #include "env/escape.h"
 #include "io/output_file.h"
 #include "program/application_test.h"
@@ -201,6 +203,8 @@ Result<scenarios::Scenario> described_scenario(const Request& request, const Tes
   scenario.name = scenarios::as_scenario_name(own.file.empty() ? std::filesystem::current_path().filename().string()
                                                                : std::filesystem::path(own.file).stem().string());
   if (scenario.name.empty()) scenario.name = "application";
+  const std::string now = to_iso8601(std::time(nullptr) * (1_s).ns);
+  spec.date = now.substr(0, now.find('T'));
   return scenario;
 }
 

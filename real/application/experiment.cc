@@ -102,7 +102,8 @@ class ApplicationExperiment final : public Experiment {
                 .restart_delay = spec_.restart_delay,
                 .settle = std::max(spec_.settle, run_.commit_interval + run_.commit_interval / 4),
                 .failure_timeout = kFurtherPatience,
-                .headers = recorded_headers(spec_)};
+                .headers = recorded_headers(spec_),
+                .date = spec_.date};
     for (const InputSpec& input : spec_.inputs)
       if (input.is_topic())
         setup.topics.push_back({input.name, read_sample(input).map(&Sample::partitions).value_or(1), true});

@@ -193,6 +193,8 @@ const OptionTable& application_options() {
               "What the requests showed of the Kafka clients, as NAME=VALUE. It sets nothing; a run reports a change."),
        option("directory", &A::directory,
               "The working directory of the commands. The default is the scenario's folder."),
+       option("date", &A::date,
+              "The day on which runs in virtual time begin, such as 2027-01-15. Odd seeds run four days later."),
        option("ready_within", &A::ready_within, "Time that a service, and then the application, may take to start."),
        option("restart_delay", &A::restart_delay, "Time until a process that exits after a fault is started again."),
        option("settle", &A::settle, "The least time without new output after which the application is judged.")});

@@ -8,6 +8,7 @@
 
 #include "real/application/request_input.h"
 #include "real/run/problems.h"
+#include "real/run/virtual_date.h"
 #include "scenarios/text/name.h"
 #include "verify/sources/database.h"
 
@@ -42,6 +43,8 @@ class SpecReview {
       check_role({"programs", program.name}, "program");
       check_program({"programs", program.name}, program);
     }
+    if (const Result<Duration> day = parse_virtual_date(spec_.date); !day && !spec_.date.empty())
+      add({"date"}, day.error().message);
     check_count({"kafka", "brokers"}, spec_.kafka.brokers);
     check_pairs({"setup", "env"}, spec_.setup.env);
     check_pairs({"kafka", "properties"}, spec_.kafka.properties);

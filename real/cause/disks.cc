@@ -15,13 +15,15 @@ Story& tell_disk_event(const Calls& calls, const DiskEvent& event, Story& story)
   if (event.kind == DiskEvent::Kind::kFailed)
     return story.note(event.at, event.node, "gets " + event.error, true)
         .say(fmt::format("{} got the error {} for the file {}.", node, event.error, event.file));
-  return story.note(event.since, event.node, "changes " + event.file)
-      .note(event.at, event.node, "loses power", true)
-      .say(event.bytes == 0
-               ? fmt::format("{} lost power before it had synced the folder of {}, so that new name was lost.", node,
-                             event.file)
-               : fmt::format("{} lost power, and with it {} bytes of {} that it had not synced.", node, event.bytes,
-                             event.file));
+  story.note(event.since, event.node, "changes " + event.file).note(event.at, event.node, "loses power", true);
+  if (!event.undone.empty())
+    return story.say(fmt::format("{} lost power before it had synced its {} of {}, so that was undone.", node,
+                                 event.undone, event.file));
+  if (event.bytes == 0)
+    return story.say(fmt::format("{} lost power before it had synced the folder of {}, so that new name was lost.",
+                                 node, event.file));
+  return story.say(
+      fmt::format("{} lost power, and with it {} bytes of {} that it had not synced.", node, event.bytes, event.file));
 }
 
 /// A missing sync of the contents comes before one of the name.

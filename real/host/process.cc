@@ -25,6 +25,13 @@ constexpr off_t kLargestLog = off_t{20} << 20;
 constexpr uid_t kNobody = 65534;
 constexpr std::string_view kAnnotation = "[wavetank] ";
 
+/// Any other text stays as it is.
+std::string moved_path(const Sandbox& sandbox, const std::string& path) {
+  for (const auto& [source, target] : sandbox.moved_folders)
+    if ((path + "/").starts_with(source + "/")) return target + path.substr(source.size());
+  return path;
+}
+
 class HostProcess final : public NodeProcess {
  public:
   HostProcess(const Sandbox& sandbox, const Network& network, HostLoop& loop, const NodePlace& node,
@@ -75,7 +82,11 @@ HostProcess::HostProcess(const Sandbox& sandbox, const Network& network, HostLoo
   const std::string data = sandbox.folder / name_;
   variables.insert(variables.end(), {"WAVETANK_NODE=" + name_, "WAVETANK_DATA=" + data});
   for (std::vector<std::string>* texts : {&command_.arguments, &command_.env})
-    for (std::string& text : *texts) text = expand_variables(text, variables);
+    for (std::string& text : *texts) text = moved_path(sandbox, expand_variables(text, variables));
+  std::error_code error;
+  if (const std::string directory = std::filesystem::canonical(command_.directory, error);
+      !error && !sandbox.moved_folders.empty())
+    command_.directory = moved_path(sandbox, directory);
   // Kafka Streams keeps its state in Java's temporary folder by default.
   variables.insert(variables.end(), {"PYTHONUNBUFFERED=1", "TMPDIR=" + data + ".tmp",
                                      fmt::format(R"(JAVA_TOOL_OPTIONS={} -Djava.io.tmpdir="{}.tmp")",

@@ -147,6 +147,7 @@ Setup job_setup(const scenarios::Scenario& scenario) {
               .failure_timeout = scenario.system->hints().timeout,
               .keys = "real."};
   setup.kafka = job_kafka(scenario, setup.roster);
+  setup.date = real.date;
   for (const engine::TopicPlan& topic : engine::make_plan(pipeline::job_of(scenario)).topics)
     setup.topics.push_back({topic.vertex, topic.partitions, topic.input, !topic.input});
   std::stable_partition(setup.topics.begin(), setup.topics.end(), [](const TopicSetup& topic) { return topic.input; });

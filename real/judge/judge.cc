@@ -18,6 +18,7 @@
 #include "real/judge/client_facts.h"
 #include "real/judge/flink_account.h"
 #include "real/judge/strict.h"
+#include "real/judge/unknown_calls.h"
 #include "real/progress/exits.h"
 #include "scenarios/run/accounting_check.h"
 #include "scenarios/run/assessment.h"
@@ -321,6 +322,7 @@ scenarios::RunResult judge(const OutputJudge& experiment, const Record& record) 
     run.trouble =
         fmt::format("The application did not catch up: {}.\n{}", obstacle->text, record.log_tail(obstacle->node));
   excuse_power_failure(record, run);
+  doubt_unknown_calls(record, run);
   describe_flink_job(record, run);
   if (!header.digest.empty()) note_virtual_time(scenario, record, run);
   run.outcome = scenarios::outcome_of(run.findings);

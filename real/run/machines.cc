@@ -82,6 +82,10 @@ void VirtualMachines::read_notices() {
                     escape::valid_utf8(notice.file),
                     now - notice.age,
                     notice.bytes};
+    if (notice.kind == DiskNotice::kLost && notice.operation == supervisor::DiskOperation::kRemove)
+      event.undone = "deletion";
+    if (notice.kind == DiskNotice::kLost && notice.operation == supervisor::DiskOperation::kTruncate)
+      event.undone = "truncation";
     if (notice.kind == DiskNotice::kAsks) {
       const int error = error_for(notice);
       supervisor::answer_disk(notice.thread, error);

@@ -5,9 +5,11 @@
 
 #include <algorithm>
 
+#include "env/escape.h"
 #include "real/judge/judge.h"
 #include "real/record/file.h"
 #include "real/record/secrets.h"
+#include "real/run/host_facts.h"
 #include "real/run/machines.h"
 #include "scenarios/suite/pool.h"
 
@@ -20,9 +22,12 @@ RealOutcome run_real(const Experiment& experiment, uint64_t seed, const RealOpti
   const Result<std::string> folder = options.keep.empty() ? std::string() : create_new_folder(options.keep, name);
   if (!folder) return {set_up_failure(scenario, seed, folder.error())};
   if (!folder->empty()) options.progress("keeping logs and data in " + *folder);
-  const auto work = [&](const World& world) { return encode(drive(experiment, seed, options, world)); };
-  supervisor::Trace trace;
   const Setup setup = experiment.setup();
+  std::optional<MinimalEnvironment> minimal;
+  RealOptions inner = options;
+  if (options.deterministic && options.minimal_environment) inner.kafka = minimal.emplace(setup, options.kafka).kafka;
+  const auto work = [&](const World& world) { return encode(drive(experiment, seed, inner, world)); };
+  supervisor::Trace trace;
   const WorldOrder order{{*folder, options.isolated, options.stop},
                          setup.roster,
                          options.kafka,
@@ -30,13 +35,20 @@ RealOutcome run_real(const Experiment& experiment, uint64_t seed, const RealOpti
                          &trace,
                          options.keep_steps,
                          setup.kafka.combined ? setup.kafka.properties : "",
-                         has_disk_faults(scenario.faults.faults)};
+                         has_disk_faults(scenario.faults.faults),
+                         setup.date,
+                         minimal ? &*minimal : nullptr};
   Result<Record> record =
       options.platform(order, work).and_then([](const Bytes& bytes) { return decode<Record>(bytes); });
   if (!record) return {set_up_failure(scenario, seed, Secrets(scenario).hidden(record.error()))};
   record->header.digest = trace.digest;
+  for (const supervisor::UnknownCall& call : trace.unknown_calls)
+    record->header.unknown_calls.push_back({Time{} + 1_ms * (call.unix_ms - record->header.began_unix_ms),
+                                            escape::valid_utf8(call.program), call.name,
+                                            std::ranges::count(options.usual_calls, call.name) != 0});
   RealOutcome outcome{judge(experiment, *record), std::move(*record), std::move(trace)};
   outcome.result.wall_time = scenarios::wall_clock() - began;
+  if (outcome.result.real) outcome.result.real->minimal_environment = minimal.has_value();
   if (folder->empty()) return outcome;
   const std::string path = fmt::format("{}/{}{}", *folder, name, kRecordEnding);
   if (const Result<void> written = write_record(path, *outcome.record); !written)
@@ -52,7 +64,10 @@ void check_exactness(const Experiment& experiment, RealOptions options, const su
   options.progress("replaying the run, to check that it repeats exactly");
   options.progress = RealOptions().progress;
   options.keep.clear();
+  options.minimal_environment = run.real->minimal_environment;
   const RealOutcome again = run_real(experiment, run.seed, options);
+  run.real->host =
+      host_facts({experiment.setup(), options.kafka}, !run.real->minimal_environment, again.trace.host_files);
   run.real->exact =
       again.result.digest == run.digest && again.result.outcome == run.outcome &&
       std::ranges::equal(again.result.findings, run.findings, {}, &Finding::violations, &Finding::violations);

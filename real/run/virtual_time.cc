@@ -10,6 +10,8 @@
 #include "io/programs.h"
 #include "real/host/virtual_network.h"
 #include "real/run/machines.h"
+#include "real/run/minimal_environment.h"
+#include "real/run/virtual_date.h"
 #include "supervisor/supervisor.h"
 #include "wavetank/codec.h"
 #include "wavetank/random.h"
@@ -30,9 +32,9 @@ struct SupervisedReply {
 };
 BOOST_DESCRIBE_STRUCT(SupervisedReply, (), (value, trace))
 
-/// Removes the variables that differ between two commands of one shell, and the caches that a first run would write.
+/// Removes the shell's variables, and the caches that a first run would write.
 void steady_environment() {
-  for (const char* name : {"_", "OLDPWD", "PWD", "SHLVL"}) ::unsetenv(name);
+  for (const char* name : kShellVariables) ::unsetenv(name);
   ::setenv("JAVA_TOOL_OPTIONS",
            fmt::format("-XX:-UsePerfData {}", io::environment_variable("JAVA_TOOL_OPTIONS")).c_str(), 1);
   ::setenv("PYTHONDONTWRITEBYTECODE", "1", 1);
@@ -52,6 +54,7 @@ Bytes supervise_world(const Sandbox& outer, const WorldOrder& order, const World
   Sandbox sandbox = outer;
   sandbox.folder = supervisor::kRunFolder;
   const auto drive = [&] {
+    if (order.minimal != nullptr) order.minimal->enter(sandbox);
     steady_environment();
     VirtualNetwork network(sandbox, order.roster);
     return run_in_host_world(sandbox, network, order, [&](World world) {
@@ -60,9 +63,14 @@ Bytes supervise_world(const Sandbox& outer, const WorldOrder& order, const World
       return work(world);
     });
   };
-  Result<supervisor::Outcome> outcome =
-      supervisor::supervise([&]() -> int { exit_with_result_of(drive); },
-                            {.seed = order.seed, .keep_steps = order.keep_steps, .disk_faults = order.disk_faults});
+  supervisor::Options options{
+      .seed = order.seed, .keep_steps = order.keep_steps, .disk_faults = order.disk_faults, .list_files = true};
+  if (!order.date.empty()) {
+    const Result<Duration> day = parse_virtual_date(order.date);
+    if (!day) abandon(day.error().message);
+    options.first_day = *day;
+  }
+  Result<supervisor::Outcome> outcome = supervisor::supervise([&]() -> int { exit_with_result_of(drive); }, options);
   if (!order.sandbox.folder.empty()) keep_run_folder(outer.folder);
   if (!outcome)
     abandon(outcome.error().message, "This is no verdict on the application. Test it without --deterministic.");

@@ -67,10 +67,38 @@ std::string try_seeds(FoundFailure& failure, const Experiment& experiment, const
 
 }  // namespace
 
+bool adopt_minimal_run(const Experiment& experiment, RealOptions options, scenarios::RunResult& run,
+                       std::optional<Record>& record) {
+  // A Flink cluster has paths of the user's cache in its configuration.
+  if (!run.real || !run.real->deterministic || run.real->minimal_environment || options.kafka.java.empty() ||
+      experiment.setup().flink)
+    return false;
+  options.progress("running it again with a minimal environment, so that its reproducer is exact for other users too");
+  options.progress = RealOptions().progress;
+  options.deterministic = options.minimal_environment = true;
+  options.platform = in_virtual_time;
+  RealOutcome made = run_real(experiment, run.seed, options);
+  if (made.record && is_same_failure(made.result, run)) check_exactness(experiment, options, {}, made.result);
+  if (!made.result.real || !made.result.real->exact) {
+    run.caveats.emplace_back(
+        "This seed does not fail alike in a minimal environment, so its reproducer is exact only with your user, paths "
+        "and environment variables.");
+    return false;
+  }
+  made.result.scenario = run.scenario;
+  made.result.real->repeats = run.real->repeats;
+  made.result.real->failed_repeats = run.real->failed_repeats;
+  made.result.shrunk = run.shrunk;
+  run = std::move(made.result);
+  record = std::move(made.record);
+  return true;
+}
+
 void give_exact_seed(FoundFailure& failure, const SearchSettings& settings) {
   const RealOptions& options = settings.options;
   if (options.stop != nullptr && *options.stop != 0) return;
   const std::unique_ptr<Experiment> experiment = settings.experiment_of(failure.scenario);
+  if (adopt_minimal_run(*experiment, options, failure.run, failure.record)) return;
   if (failure.run.real && failure.run.real->deterministic)
     return check_exactness(*experiment, options, {}, failure.run);
   if (options.deterministic)
@@ -82,6 +110,7 @@ void give_exact_seed(FoundFailure& failure, const SearchSettings& settings) {
   settings.tell(
       fmt::format("Looking for a seed that repeats the failure in virtual time, for up to {} s.", time / 1_s));
   settings.tell(try_seeds(failure, *experiment, settings, scenarios::wall_clock() + time));
+  adopt_minimal_run(*experiment, options, failure.run, failure.record);
 }
 
 }  // namespace wavetank::real

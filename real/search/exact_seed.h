@@ -9,4 +9,9 @@ namespace wavetank::real {
 /// minutes or until the deadline. A run that fails alike and repeats exactly replaces the failure's own.
 void give_exact_seed(FoundFailure& failure, const SearchSettings& settings);
 
+/// Repeats a run that has failed in virtual time with a minimal environment. If that fails alike and exactly, it
+/// replaces the run and its record, and the result is true.
+bool adopt_minimal_run(const Experiment& experiment, RealOptions options, scenarios::RunResult& run,
+                       std::optional<Record>& record);
+
 }  // namespace wavetank::real

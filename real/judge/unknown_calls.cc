@@ -1,0 +1,39 @@
+// A call before the first fault is one that the fault-free run with the same seed makes too.
+#include "real/judge/unknown_calls.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "faults/waiver.h"
+#include "scenarios/run/assessment.h"
+
+namespace wavetank::real {
+
+void doubt_unknown_calls(const Record& record, scenarios::RunResult& run) {
+  const std::vector<UnknownCall>& calls = record.header.unknown_calls;
+  for (const UnknownCall& call : calls) {
+    run.caveats.push_back(
+        fmt::format("{} made the system call {}, which virtual time does not know and answered with ENOSYS.",
+                    call.program, call.name));
+    if (run.real && std::ranges::count(run.real->unknown_calls, call.name) == 0)
+      run.real->unknown_calls.push_back(call.name);
+  }
+  const auto is_usual = [&](const UnknownCall& call) {
+    return std::ranges::any_of(calls, [&](const UnknownCall& each) {
+      return each.name == call.name && (each.usual || each.at < record.first_fault());
+    });
+  };
+  const auto suspect = std::ranges::find_if_not(calls, is_usual);
+  if (suspect == calls.end() || scenarios::outcome_of(run.findings) == scenarios::Outcome::kHeld) return;
+  const std::string reason =
+      fmt::format("after a fault, {} made the system call {}, which virtual time does not support", suspect->program,
+                  suspect->name);
+  for (Finding& finding : run.findings)
+    if (finding.verdict == Verdict::kViolated || finding.verdict == Verdict::kHolds)
+      faults::waive_finding(finding, reason);
+  if (run.real) run.real->cause.reset();
+  run.trouble = "The run failed, but " + reason + ".\nTest these faults without --deterministic.\n";
+}
+
+}  // namespace wavetank::real

@@ -1,0 +1,13 @@
+// System calls that virtual time answered with ENOSYS, where Linux might have done the work.
+#pragma once
+
+#include "real/record/record.h"
+#include "scenarios/result.h"
+
+namespace wavetank::real {
+
+/// Adds a caveat for each such call. A failure becomes inconclusive if only a fault led to the call, because then no
+/// run has shown that the program works without it.
+void doubt_unknown_calls(const Record& record, scenarios::RunResult& run);
+
+}  // namespace wavetank::real
