@@ -9,6 +9,7 @@
 
 #include "env/escape.h"
 #include "env/text.h"
+#include "import/linked/linked_keys.h"
 #include "scenarios/text/name.h"
 #include "scenarios/text/override.h"
 #include "scenarios/text/tree_writer.h"
@@ -89,6 +90,9 @@ Result<scenarios::RealFiles> read_linked_files(std::string_view system, const sc
   choose_from_files(*importer, *inputs, choices);
   if (scenario("cluster.replicas").empty()) limit_min_in_sync(choices);
   scenarios::RealFiles files{.not_simulated = choices.omissions(), .unresolved = choices.unresolved_settings()};
+  Result<std::vector<scenarios::LinkedKey>> linked_keys = linked_keys_of(paths, *importer, *inputs, choices);
+  if (!linked_keys) return tl::unexpected(linked_keys.error());
+  files.keys = std::move(*linked_keys);
   for (const IneffectiveSetting& setting : choices.ineffective_settings())
     if (setting.mistake) files.warnings.push_back("a linked setting has no effect: " + setting.text);
   for (const Choice& choice : choices.all())

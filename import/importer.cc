@@ -10,32 +10,6 @@
 namespace wavetank::imports {
 namespace {
 
-bool is_sql(const TextFile& file) {
-  return std::ranges::any_of(lines_of(lower_case(file.text)), [](const std::string& line) {
-    const std::string text = stripped(line);
-    return text.starts_with("create ") || text.starts_with("insert ") || text.starts_with("select ") ||
-           text.starts_with("set '");
-  });
-}
-
-bool is_environment_file(const TextFile& file) {
-  return lower_case(file.base).ends_with(".env") || file.base.starts_with(".env.");
-}
-
-void read_environment_file(const TextFile& file, Properties& variables) {
-  int number = 0;
-  for (const std::string& whole : lines_of(file.text)) {
-    const std::string line = stripped(whole.starts_with("export ") ? whole.substr(7) : whole);
-    const size_t equals = line.find('=');
-    ++number;
-    if (equals == std::string::npos || line.starts_with('#')) continue;
-    std::string value = stripped(line.substr(equals + 1, line.find(" #", equals) - equals - 1));
-    if (value.size() > 1 && value.front() == value.back() && mentions("\"'", value.substr(0, 1)))
-      value = value.substr(1, value.size() - 2);
-    variables.add({stripped(line.substr(0, equals)), value, file.place(number)});
-  }
-}
-
 bool describes_job(const TextFile& file, const Importer& importer) {
   return !importer.graph_marker.empty() && mentions(file.text, importer.graph_marker);
 }
@@ -100,6 +74,32 @@ Result<void> read_manifests(const Importer& importer, const std::vector<TextFile
 }
 
 }  // namespace
+
+bool is_sql(const TextFile& file) {
+  return std::ranges::any_of(lines_of(lower_case(file.text)), [](const std::string& line) {
+    const std::string text = stripped(line);
+    return text.starts_with("create ") || text.starts_with("insert ") || text.starts_with("select ") ||
+           text.starts_with("set '");
+  });
+}
+
+bool is_environment_file(const TextFile& file) {
+  return lower_case(file.base).ends_with(".env") || file.base.starts_with(".env.");
+}
+
+void read_environment_file(const TextFile& file, Properties& variables) {
+  int number = 0;
+  for (const std::string& whole : lines_of(file.text)) {
+    const std::string line = stripped(whole.starts_with("export ") ? whole.substr(7) : whole);
+    const size_t equals = line.find('=');
+    ++number;
+    if (equals == std::string::npos || line.starts_with('#')) continue;
+    std::string value = stripped(line.substr(equals + 1, line.find(" #", equals) - equals - 1));
+    if (value.size() > 1 && value.front() == value.back() && mentions("\"'", value.substr(0, 1)))
+      value = value.substr(1, value.size() - 2);
+    variables.add({stripped(line.substr(0, equals)), value, file.place(number)});
+  }
+}
 
 std::span<const Importer> importers() {
   static const Importer kImporters[] = {flink_importer(), kafka_streams_importer(), kafka_consumer_importer(),

@@ -54,6 +54,11 @@ Importer spark_importer();
 Importer celery_importer();
 std::span<const Importer> importers();
 
+bool is_sql(const TextFile& file);
+/// Such a file has lines of NAME=VALUE.
+bool is_environment_file(const TextFile& file);
+void read_environment_file(const TextFile& file, Properties& variables);
+
 /// Fails for a file that is unreadable, malformed, or not of a kind that `importer` reads.
 Result<RealInputs> read_inputs(const Importer& importer, const std::vector<std::string>& paths,
                                const Selection& selection);

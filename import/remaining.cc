@@ -18,6 +18,8 @@ constexpr std::string_view kFaultToleranceStems =
     "timeout retry retries restart recover failover failure heartbeat checkpoint commit transaction idempot isolation "
     "guarantee standby replica rebalanc backoff attempts shutdown availability speculat decommission exception insync "
     "unclean maxpoll";
+/// No engine or client has a setting under these customary prefixes of an application's own keys.
+constexpr std::string_view kApplicationPrefixes = "app.* myapp.* spark.app.* spark.myapp.*";
 /// The last words of the names of counts and durations.
 constexpr std::string_view kQuantityWords =
     "timeout ms seconds deadline duration period interval delay wait backoff retries attempts failures limit maximum "
@@ -29,7 +31,21 @@ constexpr std::string_view kMapWords =
     "keys apikeys tokens secrets passwords credentials users accounts clients tenants customers headers mapping "
     "mappings map";
 
-/// "maxPollRecords" and "MAX_POLL_RECORDS" give max, poll and records.
+/// The first pattern that matches `text`; "" if none does.
+std::string matching_pattern(std::string_view patterns, const std::string& text, bool with_value = false) {
+  for (const std::string& pattern : words_of(patterns))
+    if (mentions(pattern, "=") == with_value && ::fnmatch(pattern.c_str(), lower_case(text).c_str(), 0) == 0)
+      return pattern;
+  return {};
+}
+
+bool is_plain_word(const std::string& word) {
+  const bool digits = word.find_first_of("0123456789") != std::string::npos;
+  return digits ? word.size() <= 3 || word == "log4j" : word.size() <= 16;
+}
+
+}  // namespace
+
 std::vector<std::string> words_in_name(std::string_view name) {
   std::string spaced;
   unsigned char previous = ' ';
@@ -41,15 +57,6 @@ std::vector<std::string> words_in_name(std::string_view name) {
   return words_of(lower_case(spaced));
 }
 
-/// The first pattern that matches `text`; "" if none does.
-std::string matching_pattern(std::string_view patterns, const std::string& text, bool with_value = false) {
-  for (const std::string& pattern : words_of(patterns))
-    if (mentions(pattern, "=") == with_value && ::fnmatch(pattern.c_str(), lower_case(text).c_str(), 0) == 0)
-      return pattern;
-  return {};
-}
-
-/// A line of a secret that has lost its continuation mark is parsed as a key, and must not be printed.
 bool looks_like_a_setting(const Property& property) {
   const std::string key = lower_case(property.key);
   const bool plain = key.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789._-$%*[]/") == std::string::npos;
@@ -58,18 +65,12 @@ bool looks_like_a_setting(const Property& property) {
   return plain && key.size() <= 120 && has_value && (word || key.find_first_of("._") != std::string::npos);
 }
 
-bool is_plain_word(const std::string& word) {
-  const bool digits = word.find_first_of("0123456789") != std::string::npos;
-  return digits ? word.size() <= 3 || word == "log4j" : word.size() <= 16;
-}
-
-}  // namespace
-
 bool could_change_verdict(const RemainingRules& rules, const std::string& name, const std::string& value) {
   if (!matching_pattern(rules.harmless, name + "=" + stripped(value), true).empty()) return false;
   if (!matching_pattern(rules.decisive, name).empty()) return true;
   if (!matching_pattern(rules.families, name).empty() || !matching_pattern(rules.harmless, name).empty()) return false;
   const std::string letters = letters_of(name);
+  if (!matching_pattern(kApplicationPrefixes, name).empty() && !mentions(letters, "kafka")) return false;
   return std::ranges::any_of(words_of(kFaultToleranceStems),
                              [&](const std::string& stem) { return mentions(letters, stem); }) ||
          std::ranges::any_of(words_in_name(name), [](const std::string& word) { return is_among(word, "ack acks"); });

@@ -3,6 +3,7 @@
 
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "import/properties.h"
 
@@ -16,6 +17,12 @@ struct RemainingRules {
   std::string_view harmless = {};  ///< cannot change a verdict; as PATTERN=VALUE, only with that value
   std::string_view decisive = {};  ///< can change it, unless the value is harmless
 };
+
+/// "maxPollRecords" and "MAX_POLL_RECORDS" give max, poll and records.
+std::vector<std::string> words_in_name(std::string_view name);
+
+/// A line of a secret that has lost its continuation mark is parsed as a key, and must not be printed.
+bool looks_like_a_setting(const Property& property);
 
 bool could_change_verdict(const RemainingRules& rules, const std::string& name, const std::string& value);
 

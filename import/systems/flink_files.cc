@@ -62,7 +62,7 @@ Result<void> resolve_flink_options(const std::vector<TextFile>& files, RealInput
   for (const bool variable : {false, true})
     for (const TextFile& file : files)
       if ((file.base == "FLINK_PROPERTIES") == variable)
-        std::ranges::move(parse_flink_options(file).value_or(std::vector<Property>()), std::back_inserter(all));
+        std::ranges::move(flink_options_in(file), std::back_inserter(all));
   // The files of a TaskManager and of its JobManager are read together, and may disagree.
   Properties first;
   for (Property& option : all)
@@ -201,6 +201,10 @@ Result<void> draft_flink_job(RealInputs& inputs, Choices& choices, JobDraft& job
 }
 
 }  // namespace
+
+std::vector<Property> flink_options_in(const TextFile& file) {
+  return parse_flink_options(file).value_or(std::vector<Property>());
+}
 
 void add_flink_files(const RealInputs& inputs, FlinkJob& job, Choices& choices) {
   const Pods& pods = inputs.pods;

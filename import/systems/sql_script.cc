@@ -84,16 +84,21 @@ std::vector<std::string> written_tables(const TextFile& script) {
   return tables;
 }
 
+std::map<std::string, Properties> table_options(const TextFile& script) {
+  std::map<std::string, Properties> tables;
+  for (const auto& [text, line] : sql_statements(script))
+    if (const std::string created = table_after(text, "create", "temporary table if not exists"); !created.empty())
+      read_table_options(text, script.place(line), tables[created]);
+    else if (const std::string written = table_after(text, "insert", "into overwrite"); !written.empty())
+      read_table_options(between(text.substr(0, lower_case(text).find("select")), "/*+", "*/").value_or(""),
+                         script.place(line), tables[written]);
+  return tables;
+}
+
 void choose_sink_guarantees(const TextFile& script, Choices& choices) {
-  const std::vector<std::pair<std::string, int>> statements = sql_statements(script);
+  std::map<std::string, Properties> tables = table_options(script);
   for (const std::string& table : written_tables(script)) {
-    Properties options;
-    for (const auto& [text, line] : statements)
-      if (table_after(text, "create", "temporary table if not exists") == table)
-        read_table_options(text, script.place(line), options);
-      else if (table_after(text, "insert", "into overwrite") == table)
-        read_table_options(between(text.substr(0, lower_case(text).find("select")), "/*+", "*/").value_or(""),
-                           script.place(line), options);
+    const Properties& options = tables[table];
     const std::optional<Property> connector = options.find({"connector"});
     if (!connector || !connector->value.ends_with("kafka")) continue;
     const std::string key = "job.sinks." + JobDraft::vertex_name(table) + ".mode";

@@ -86,6 +86,12 @@ bool merge_real_value(const RealValue& real, int line, Node& root, const Sources
   return applied;
 }
 
+/// The simulation does not follow a file's key where the scenario has a value of its own.
+void mark_as_overridden(const std::string& setting, std::vector<LinkedKey>& keys) {
+  for (LinkedKey& key : keys)
+    if (std::erase(key.settings, setting) != 0) key.critical = key.normalized;
+}
+
 }  // namespace
 
 void use_real_systems(RealSystems systems) { real_systems = systems; }
@@ -157,13 +163,15 @@ RealFileReport merge_real_files(Node& root, Sources& sources, std::string_view s
   if (!files) return refusal(files.error().message);
   const size_t first = sources.files.size();
   for (const std::string& path : paths) sources.files.push_back({.file = path});
-  RealFileReport report;
+  RealFileReport report{.keys = files->keys};
   for (const RealValue& value : files->values) {
     const int line = static_cast<int>(first + value.file) * Sources::kLinesPerFile + value.line;
     if (merge_real_value(value, value.line != 0 ? line : key_line, root, sources, report))
       report.settings.push_back({value.key, value.value,
                                  std::filesystem::path(paths.at(value.file)).lexically_normal().string(),
                                  static_cast<uint32_t>(value.line)});
+    else
+      mark_as_overridden(value.key, report.keys);
   }
   for (const std::string& phrase : files->not_simulated)
     items_of_key(root, "not_simulated").push_back({Node::Kind::kScalar, phrase});

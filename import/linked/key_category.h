@@ -1,0 +1,35 @@
+// What a key of a linked file is about, and so whether a change of it can affect fault tolerance.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "import/linked/file_entries.h"
+
+namespace wavetank::imports {
+
+struct KeyCategory {
+  std::string_view name;
+  bool critical = false;   ///< a change is untested unless it is simulated
+  bool is_public = false;  ///< its values are no secrets, although they are free text
+  friend bool operator==(const KeyCategory&, const KeyCategory&) = default;
+};
+
+inline constexpr KeyCategory kEngineCategory{"engine or client setting", true, true};
+inline constexpr KeyCategory kVersionCategory{"version", true, true};
+inline constexpr KeyCategory kImageCategory{"image", true, true};
+inline constexpr KeyCategory kApplicationCategory{"application's key"};
+inline constexpr KeyCategory kCredentialCategory{"credential"};
+
+/// Decided by the namespace of the key, so that an option of a later release of the engine is critical too.
+/// `importer` is Importer::name.
+KeyCategory category_of_entry(const FileEntry& entry, std::string_view importer);
+
+/// "1.20" for "v1_20" and "1.20.1-java17"; "" if `text` does not begin with a version.
+std::string minor_version_in(std::string_view text);
+
+/// The engine's version according to the tag of `image`; "" if the tag is the application's. `declared` is the minor
+/// version that the files state otherwise, or "".
+std::string engine_version_of_image(const std::string& image, const std::string& declared);
+
+}  // namespace wavetank::imports
