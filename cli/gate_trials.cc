@@ -156,6 +156,8 @@ void record_gated_settings(const std::vector<Scenario>& scenarios, SuiteResult& 
   for (const Scenario& scenario : scenarios)
     for (ScenarioResult& result : suite.scenarios) {
       if (result.name != scenario.name || result.path != scenario.path) continue;
+      result.linked_keys = scenario.linked_keys;
+      result.accepted = scenario.expect.accept;
       result.gated_settings.emplace();
       if (const auto* const adviser = scenario.system.kind().adviser)
         result.gated_settings = adviser->gated_settings(scenario);
@@ -169,6 +171,7 @@ reports::Comparison compare_and_try(const SuiteResult& baseline, SuiteResult& su
       baseline, suite, floor, [&](const ScenarioResult& before, const ScenarioResult& now, const std::string& id) {
         return trials.trial(before, now, id);
       });
+  reports::withdraw_remedies(comparison, suite);
   suite.interrupted |= trials.interrupted();
   suite.wall_time += trials.wall_time();
   return comparison;

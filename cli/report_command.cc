@@ -95,11 +95,12 @@ int exit_code_of(const Request& request, const reports::Contents& contents) {
   return contents.comparison->regressed > 0 ? kDifferent : kHeld;
 }
 
-int report_suite(const Request& request, const StoredResults& results, std::optional<reports::Comparison> comparison) {
-  const scenarios::SuiteResult& suite = results.suite;
+int report_suite(const Request& request, StoredResults results, std::optional<reports::Comparison> comparison) {
+  scenarios::SuiteResult& suite = results.suite;
   const Result<std::optional<scenarios::SuiteResult>> baseline = read_baseline(request);
   if (!baseline) return complain_of(baseline.error().message);
   if (*baseline) comparison = reports::compare(**baseline, suite, request.report.noise_floor);
+  if (comparison) reports::withdraw_remedies(*comparison, suite);
   std::optional<std::vector<reports::Trend>> trends;
   if (!request.history.file.empty()) {
     Result<std::vector<reports::Trend>> read = trends_in(request, suite);
@@ -128,19 +129,19 @@ int report_file(const Request& request) {
   if (reports::kTuningSchema.is_kind_of(*document)) return report_tuning(request, reports::read_tuning(*document));
   if (reports::kSizingSchema.is_kind_of(*document)) return report_tuning(request, reports::read_sizing(*document));
   if (reports::kVariantsSchema.is_kind_of(*document)) return report_variants(request, *document);
-  const Result<StoredResults> results = results_in(path, *document);
+  Result<StoredResults> results = results_in(path, *document);
   if (!results) return complain_of(results.error().message);
   Result<std::optional<reports::Comparison>> comparison = reports::read_comparison(*document);
   if (!comparison) return complain_of(path + ": " + comparison.error().message);
-  return report_suite(request, *results, std::move(*comparison));
+  return report_suite(request, std::move(*results), std::move(*comparison));
 }
 
 }  // namespace
 
 int report_results(const Request& request) {
   if (request.paths.size() == 1) return report_file(request);
-  const Result<StoredResults> results = read_stored_results(request.paths);
-  return results ? report_suite(request, *results, std::nullopt) : complain_of(results.error().message);
+  Result<StoredResults> results = read_stored_results(request.paths);
+  return results ? report_suite(request, std::move(*results), std::nullopt) : complain_of(results.error().message);
 }
 
 }  // namespace wavetank::cli

@@ -10,6 +10,7 @@
 #include <set>
 
 #include "reports/changed_lines.h"
+#include "reports/fault_changes.h"
 #include "reports/figure_change.h"
 #include "reports/gate.h"
 #include "reports/ink.h"
@@ -106,6 +107,7 @@ class Comparing {
         recovery_changes(recoveries_by_seed(before, scenario_before_), recoveries_by_seed(now, scenario_), floor,
                          scenario_.name, same_seeds(runs_before_, runs_) ? kRecoverySignificance : kGateSignificance);
     compared_.figures = figure_changes(runs_before_, runs_, floor);
+    compared_.faults = fault_changes(scenario_, runs_before_, runs_);
   }
 
   ScenarioComparison compared(Redefined redefined) {
@@ -252,6 +254,12 @@ bool has_failure_row(const SuiteResult& suite, const ScenarioResult& scenario, c
   });
 }
 
+std::vector<std::string> overrides_of_job(const SuiteResult& suite) {
+  std::vector<std::string> settings = suite.settings;
+  std::erase_if(settings, [](const std::string& setting) { return setting.starts_with("expect."); });
+  return settings;
+}
+
 /// The usual failures of one file share their settings, so only the first of them gets the verdict on these.
 void compare_settings(const SuiteResult& before, const SuiteResult& now, const TryFailure& try_failure,
                       Comparison& comparison) {
@@ -269,6 +277,7 @@ void compare_settings(const SuiteResult& before, const SuiteResult& now, const T
     std::function<FailureTrial(const std::string&)> try_one;
     if (try_failure) try_one = [&](const std::string& id) { return try_failure(*earlier, scenario, id); };
     judge_settings(try_one, compared);
+    judge_keys(*earlier, scenario, overrides_of_job(before) == overrides_of_job(now), compared);
   }
 }
 

@@ -6,6 +6,8 @@
 
 #include <algorithm>
 
+#include "reports/changed_keys.h"
+
 namespace wavetank::reports {
 
 std::vector<ChangedLine> changed_linked_lines(const scenarios::ScenarioResult& before,
@@ -42,8 +44,19 @@ std::vector<ChangedLine> changed_linked_lines(const scenarios::ScenarioResult& b
   return lines;
 }
 
+bool has_changed_file_keys(const ScenarioComparison& scenario) {
+  return std::ranges::any_of(scenario.changed_keys, [](const ChangedKey& key) { return !key.file.empty(); });
+}
+
 std::vector<std::string> scenario_changes(const ScenarioComparison& scenario) {
   std::vector<std::string> changes;
+  if (has_changed_file_keys(scenario)) {
+    for (const ChangedKey& key : scenario.changed_keys)
+      if (key.kind != ChangedKey::Kind::kHarmless)
+        changes.push_back(
+            fmt::format("{}{}{} {}", key_place_text(key), key.file.empty() ? "" : ": ", key.key, key_values_text(key)));
+    return changes;
+  }
   for (const ChangedLine& line : scenario.changed_lines)
     changes.push_back(line.line == 0 ? fmt::format("{}: {}", line.file, line.text)
                                      : fmt::format("{}:{}: {}", line.file, line.line, line.text));

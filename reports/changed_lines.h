@@ -12,7 +12,10 @@ namespace wavetank::reports {
 std::vector<ChangedLine> changed_linked_lines(const scenarios::ScenarioResult& before,
                                               const scenarios::ScenarioResult& now);
 
-/// How the scenario differs, a line each: "orders/config.yaml:13: engine.checkpoint.interval 1min → 4min".
+bool has_changed_file_keys(const ScenarioComparison& scenario);
+
+/// How the scenario differs, a line each and without harmless keys: "orders/config.yaml:13: heartbeat.timeout 50s →
+/// 4min".
 std::vector<std::string> scenario_changes(const ScenarioComparison& scenario);
 
 }  // namespace wavetank::reports

@@ -8,6 +8,7 @@
 #include <span>
 
 #include "reports/answer.h"
+#include "reports/changed_keys.h"
 #include "reports/changed_lines.h"
 #include "reports/figure_change.h"
 #include "reports/gate.h"
@@ -52,7 +53,8 @@ void tell_open(const Comparison& comparison, std::vector<std::string> ScenarioCo
   if (distinct.size() > kMostNamed) sentences.back() += fmt::format(" And {} more.", distinct.size() - kMostNamed);
 }
 
-void tell_comparison(const Comparison& comparison, std::vector<std::string>& sentences) {
+void tell_comparison(const scenarios::SuiteResult& suite, const Comparison& comparison,
+                     std::vector<std::string>& sentences) {
   std::vector<std::string> worse;
   std::vector<std::string> better;
   for (const ScenarioComparison& scenario : comparison.scenarios) {
@@ -69,10 +71,13 @@ void tell_comparison(const Comparison& comparison, std::vector<std::string>& sen
   for (const ScenarioComparison& scenario : comparison.scenarios)
     if (!scenario.regressions.empty() && left > 0) {
       sentences.push_back(regression_sentence(scenario, named));
+      if (!scenario.remedy.empty() && std::ranges::count(sentences, scenario.remedy) == 0)
+        sentences.push_back(scenario.remedy);
       --left;
     }
   if (worse.empty()) tell_open(comparison, &ScenarioComparison::untested, "Untested", sentences);
-  if (is_inconclusive(comparison)) sentences.emplace_back("To accept that, run this one build without `--baseline`.");
+  if (const std::string accept = accept_option(suite, comparison); is_inconclusive(comparison) && !accept.empty())
+    sentences.push_back(fmt::format("To accept that, run with `{}`.", accept));
   tell_open(comparison, &ScenarioComparison::not_compared, "Not compared", sentences);
   std::vector<std::string> untested;
   for (const ScenarioComparison& scenario : comparison.scenarios)
@@ -139,7 +144,7 @@ std::string trend_sentence(const std::vector<Trend>& trends, bool compared) {
 
 std::vector<std::string> changes_of(const Contents& contents) {
   std::vector<std::string> sentences;
-  if (contents.comparison) tell_comparison(*contents.comparison, sentences);
+  if (contents.comparison) tell_comparison(contents.suite, *contents.comparison, sentences);
   const bool changed = contents.comparison && std::ranges::any_of(contents.comparison->scenarios, [](const auto& one) {
                          return !one.regressions.empty() || !one.improvements.empty();
                        });

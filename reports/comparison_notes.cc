@@ -49,7 +49,8 @@ std::vector<ComparisonNote> comparison_notes(const Comparison& comparison) {
       if (note == notes.end()) note = notes.insert(note, {kind, text, {}});
       if (std::ranges::count(note->scenarios, &scenario) == 0) note->scenarios.push_back(&scenario);
     };
-    for (const std::string& line : scenario_changes(scenario)) add(Note::Kind::kChanged, line);
+    if (!has_changed_file_keys(scenario))
+      for (const std::string& line : scenario_changes(scenario)) add(Note::Kind::kChanged, line);
     for (const std::string& line : scenario.regressions) add(Note::Kind::kRegression, line);
     for (const std::string& line : scenario.untested) add(Note::Kind::kUntested, line);
     for (const FailureTrial& trial : scenario.trials)

@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "env/escape.h"
+#include "reports/changed_keys.h"
 #include "reports/comparison_notes.h"
 #include "reports/ink.h"
 #include "reports/words.h"
@@ -79,6 +80,15 @@ std::string shared_note_lines(const std::vector<ComparisonNote>& notes, const In
   return text;
 }
 
+std::string all_changed_key_lines(const Comparison& comparison, const Ink& ink) {
+  std::string text;
+  for (const ChangedKey& key : distinct_changed_keys(comparison))
+    if (!key.file.empty())
+      text += fmt::format("  {}\n", escape::terminal(fmt::format("{}: {} {}: {}", key_place_text(key), key.key,
+                                                                 key_values_text(key), key_class_text(key))));
+  return text.empty() ? "" : "\n" + ink.strong("Changed keys") + "\n" + text;
+}
+
 }  // namespace
 
 std::string recovery_cell(const RecoveryChange& change) {
@@ -113,7 +123,7 @@ std::string comparison_table(const Comparison& comparison, const std::vector<std
     for (const ComparisonNote& note : notes)
       if (note.is_only_of(scenario)) text += note_line(note, ink);
   }
-  text += shared_note_lines(notes, ink);
+  text += shared_note_lines(notes, ink) + all_changed_key_lines(comparison, ink);
   text += "\n" +
           ink.faint(fmt::format("▲ slower, ▼ faster: the change is significant at 95 % and exceeds {} % and {}.",
                                 comparison.noise_floor.percent, for_people(comparison.noise_floor.absolute))) +

@@ -6,7 +6,9 @@
 
 #include <algorithm>
 
+#include "reports/changed_keys.h"
 #include "reports/ink.h"
+#include "reports/linked_key_pairs.h"
 
 namespace wavetank::reports {
 namespace {
@@ -60,7 +62,10 @@ ChangedSetting setting_change(const GatedSetting& setting, const std::string& fr
           .text = fmt::format("{} {} → {}{}", setting.key, from.empty() ? "unset" : from, to.empty() ? "unset" : to,
                               renamed ? " (" + setting.real + ")" : ""),
           .failures = setting.failures,
-          .untestable = model_lacks(setting) ? "the model lacks this setting" : ""};
+          .untestable = model_lacks(setting) ? "the model lacks this setting" : "",
+          .before = from,
+          .now = to,
+          .real = setting.real};
 }
 
 ChangedSetting ranked_change(const GatedSetting& before, const GatedSetting& now) {
@@ -105,7 +110,9 @@ std::vector<ChangedSetting> changed_settings(const scenarios::ScenarioResult& be
   if (before.system != now.system)
     return {{.key = "system",
              .text = fmt::format("system {} → {}", before.system, now.system),
-             .untestable = "the settings of two systems cannot be compared; see `wavetank compare --systems`"}};
+             .untestable = "the settings of two systems cannot be compared; see `wavetank compare --systems`",
+             .before = before.system,
+             .now = now.system}};
   std::vector<ChangedSetting> changes;
   for (const GatedSetting& setting : *now.gated_settings) {
     const GatedSetting* const old = earlier_setting(setting, *before.gated_settings, *now.gated_settings);
@@ -130,14 +137,35 @@ std::vector<ChangedSetting> changed_settings(const scenarios::ScenarioResult& be
 void judge_settings(const std::function<FailureTrial(const std::string& id)>& try_failure,
                     ScenarioComparison& compared) {
   std::vector<std::string> regressions;
-  for (const ChangedSetting& change : compared.changed_settings)
+  for (ChangedSetting& change : compared.changed_settings)
     if (change.weaker)
       regressions.push_back("weaker guarantee: " + change.text);
-    else if (const std::string doubt = try_change(change, try_failure, compared); !doubt.empty())
-      compared.untested.push_back(fmt::format("{}; {}", change.text, doubt));
+    else
+      change.doubt = try_change(change, try_failure, compared);
   for (const FailureTrial& trial : compared.trials)
     if (!trial.regression.empty()) regressions.push_back(fmt::format("{}: {}", trial.title, trial.regression));
   compared.regressions.insert(compared.regressions.begin(), regressions.begin(), regressions.end());
+}
+
+void judge_keys(const scenarios::ScenarioResult& before, const scenarios::ScenarioResult& now, bool same_overrides,
+                ScenarioComparison& compared) {
+  compared.changed_keys = changed_keys(before, now, compared.changed_settings, same_overrides);
+  for (const ChangedKey& key : compared.changed_keys)
+    if (key.kind == ChangedKey::Kind::kUntested)
+      compared.untested.push_back(fmt::format("{} {}; {}", key.key, key_values_text(key), key.reason));
+  compared.remedy = undo_remedy(compared);
+  // A baseline without any settings has a line of its own.
+  if (before.gated_settings && now.linked_keys && !now.linked_keys->empty() && !can_compare_linked_keys(before, now))
+    compared.not_compared.emplace_back(
+        "the keys of the linked files, because the baseline does not record them; write it again with this version");
+}
+
+void withdraw_remedies(const Comparison& comparison, scenarios::SuiteResult& suite) {
+  for (const ScenarioComparison& compared : comparison.scenarios)
+    for (scenarios::RunResult& run : suite.runs)
+      if (!compared.regressions.empty() && run.scenario == compared.name && run.path == compared.path &&
+          !run.remedies_tried)
+        run.remedies.clear();
 }
 
 bool is_inconclusive(const Comparison& comparison) {

@@ -20,10 +20,18 @@ Comparison compare_with_trials(const scenarios::SuiteResult& before, const scena
 std::vector<ChangedSetting> changed_settings(const scenarios::ScenarioResult& before,
                                              const scenarios::ScenarioResult& now);
 
-/// Adds the regressions and the untested changes that follow from `compared.changed_settings`. A setting is tried only
-/// until it shows a regression. `try_failure` may be empty.
+/// Adds the regressions that follow from `compared.changed_settings`, and gives those that stay untested their doubt. A
+/// setting is tried only until it shows a regression. `try_failure` may be empty.
 void judge_settings(const std::function<FailureTrial(const std::string& id)>& try_failure,
                     ScenarioComparison& compared);
+
+/// Adds the changed keys, the untested ones among them and the remedy. Called after judge_settings().
+void judge_keys(const scenarios::ScenarioResult& before, const scenarios::ScenarioResult& now, bool same_overrides,
+                ScenarioComparison& compared);
+
+/// Removes the remedies of the runs of scenarios that regressed, because they know nothing of the change. Those that
+/// `--remedies` has measured stay.
+void withdraw_remedies(const Comparison& comparison, scenarios::SuiteResult& suite);
 
 /// Each suite has one scenario, with the same seeds. Sets all but the names and the command.
 FailureTrial judge_trial(const scenarios::SuiteResult& before, const scenarios::SuiteResult& now,

@@ -56,12 +56,19 @@ Annotation comparison_annotation(const ScenarioComparison& scenario) {
   std::vector<std::string> lines = scenario.regressions;
   for (const std::string& line : scenario.untested) lines.push_back("Untested: " + line);
   for (const std::string& change : scenario_changes(scenario)) lines.push_back("Changed: " + change);
+  if (!scenario.remedy.empty()) lines.push_back(scenario.remedy);
   Annotation annotation{worse ? "error" : "warning",
                         scenario.path,
                         1,
                         0,
                         scenario.name + (worse ? " regressed against the baseline" : " has an untested change"),
                         joined(lines, "\n")};
+  for (const ChangedKey& key : scenario.changed_keys)
+    if (!key.file.empty() && key.kind == (worse ? ChangedKey::Kind::kSimulated : ChangedKey::Kind::kUntested)) {
+      annotation.file = key.file;
+      annotation.line = std::max(static_cast<int>(key.line), 1);
+      return annotation;
+    }
   if (scenario.changed_lines.empty()) return annotation;
   annotation.file = scenario.changed_lines.front().file;
   annotation.line = std::max(static_cast<int>(scenario.changed_lines.front().line), 1);

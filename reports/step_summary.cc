@@ -6,6 +6,7 @@
 
 #include "env/escape.h"
 #include "reports/answer.h"
+#include "reports/changed_keys.h"
 #include "reports/changes.h"
 #include "reports/comparison_notes.h"
 #include "reports/comparison_table.h"
@@ -136,6 +137,15 @@ void add_baseline_table(Pieces& pieces, const scenarios::SuiteResult& suite, con
   if (details.size() > 1) pieces.insert(pieces.end(), details.begin(), details.end());
 }
 
+void add_changed_keys(Pieces& pieces, const Comparison& comparison) {
+  const std::vector<ChangedKey> keys = distinct_changed_keys(comparison);
+  if (!keys.empty())
+    pieces.emplace_back("\n### Changed keys\n\n| key | old → new | class | file |\n|---|---|---|---|\n");
+  for (const ChangedKey& key : keys)
+    pieces.push_back(fmt::format("| {} | {} | {} | {} |\n", markdown(key.key), markdown(key_values_text(key)),
+                                 markdown(key_class_text(key)), markdown(key_place_text(key))));
+}
+
 /// Why a scenario did not pass, and the command that reproduces each failure.
 void add_failures(Pieces& pieces, const scenarios::SuiteResult& suite, const ScenarioResult& scenario) {
   pieces.push_back(
@@ -172,6 +182,7 @@ std::string to_step_summary(const Contents& contents, size_t most_bytes) {
   add_headline(pieces, contents);
   add_scenario_table(pieces, contents);
   if (contents.comparison) add_baseline_table(pieces, contents.suite, *contents.comparison);
+  if (contents.comparison) add_changed_keys(pieces, *contents.comparison);
   for (const ScenarioResult& scenario : contents.suite.scenarios)
     if (scenario.conclusion == Conclusion::kFailed || scenario.conclusion == Conclusion::kInconclusive)
       add_failures(pieces, contents.suite, scenario);

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "reports/changed_keys.h"
 #include "reports/comparison_notes.h"
 #include "reports/comparison_table.h"
 #include "reports/figure_change.h"
@@ -79,6 +80,24 @@ void write_comparison_notes(Html& html, const Comparison& comparison) {
     html.element("strong", {{"class", std::string(items[i].tone())}}, std::string(items[i].label()));
     html.text(
         fmt::format("{}: {}", comparison.scenarios.size() > 1 ? " (" + items[i].where() + ")" : "", items[i].text));
+  }
+}
+
+void write_changed_keys(Html& html, const Comparison& comparison) {
+  const std::vector<ChangedKey> keys = distinct_changed_keys(comparison);
+  if (keys.empty()) return;
+  const PageTable table(
+      html,
+      {.label = "Table of changed keys", .caption = "Each key that differs from the baseline", .style = "changed-keys"},
+      {text_columns({"Changed key", "Old → new", "Class"})});
+  for (const ChangedKey& key : keys) {
+    const Element tr(html, "tr");
+    html.in("th", {{"scope", "row"}}, [&] {
+      html.element("code", key.key);
+      if (!key.file.empty()) html.element("span", {{"class", "summary"}}, key_place_text(key));
+    });
+    html.element("td", key_values_text(key));
+    html.element("td", {{"class", key.kind == ChangedKey::Kind::kUntested ? "doubt" : ""}}, key_class_text(key));
   }
 }
 
@@ -167,6 +186,7 @@ void write_comparison(Html& html, const Contents& page) {
                             : comparison.regressed == 0
                                 ? "No regressions."
                                 : fmt::format("{} regressed.", counted(comparison.regressed, "scenario")));
+  write_changed_keys(html, comparison);
   write_comparison_notes(html, comparison);
   write_note(html, fmt::format("Baseline: {}. Changes below {} % or {} are ignored.", before(comparison),
                                comparison.noise_floor.percent, for_people(comparison.noise_floor.absolute)));

@@ -114,7 +114,7 @@ class Gate(Importing):
         (self.folder / "other.yaml").write_text(JOB.replace("name: job", "name: other"))
         self.baseline(1, "other.yaml")
         self.edited("20s", "2min", INCONCLUSIVE)
-        for text in "simulating both sides", "scenario changed", "untested:":
+        for text in "simulating both sides", "~ heartbeat.timeout", "Untested:":
             self.assertEqual(self.output.count(text), 1, self.output)
 
     def test_a_baseline_without_settings_keeps_its_exit_code(self):

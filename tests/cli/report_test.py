@@ -101,7 +101,7 @@ class Results(unittest.TestCase):
                     episode["ended_ns"] -= 600_000_000
 
         baseline = self.changed("whole", faster)
-        done = self.wavetank(0, "report", self.shard("whole"), "--baseline", baseline)
+        done = self.wavetank(0, "report", self.shard("whole"), "--baseline", baseline, "--verbose")
         self.assertRegex(done.stdout, r"regression: recovery p50 .* → .* \(95 % confidence interval of the change: \+")
         self.assertTrue(done.stdout.endswith("\nWORSE THAN BEFORE\n"), done.stdout)
         for flag in ("--fail-on-regression", "--fail-on-verdict"):
@@ -124,7 +124,7 @@ class Results(unittest.TestCase):
         with open(self.path("now.html"), encoding="utf-8") as page:
             self.assertIn("</span>Worse than before</h1>", page.read())
         done = self.wavetank(1, "report", self.path("now.json"), "--fail-on-verdict")
-        self.assertIn("Compared with the baseline", done.stdout, "the results bring their comparison")
+        self.assertIn("Worse than the baseline", done.stdout, "the results bring their comparison")
         self.wavetank(0, "run", SCENARIO, "--seeds", "16", "--baseline", self.shard("whole"))
         done = self.wavetank(2, "run", SCENARIO, "--baseline", self.path("no.json"))
         self.assertIn("--baseline", done.stderr)

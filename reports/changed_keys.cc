@@ -1,0 +1,278 @@
+// A key is simulated only if the simulation moved with it. The importers say which keys can matter otherwise.
+#include "reports/changed_keys.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <fnmatch.h>
+
+#include <algorithm>
+#include <set>
+
+#include "env/escape.h"
+#include "reports/answer.h"
+#include "reports/linked_key_pairs.h"
+
+namespace wavetank::reports {
+namespace {
+
+using scenarios::GatedSetting;
+using scenarios::LinkedKey;
+using scenarios::LinkedSetting;
+using scenarios::ScenarioResult;
+using KeyKind = ChangedKey::Kind;
+
+constexpr std::string_view kHiddenValue = "******";
+
+bool setting_matches(const std::string& pattern, const std::string& key) {
+  // An operator or a sink has the parallelism of its sources unless it has its own.
+  if (pattern.ends_with(".*.parallelism")) return key.ends_with(".parallelism");
+  return ::fnmatch(pattern.c_str(), key.c_str(), 0) == 0;
+}
+
+bool depends_on_setting(const ChangedKey& key, const ChangedSetting& setting) {
+  return std::ranges::any_of(key.settings, [&](const std::string& own) { return setting_matches(own, setting.key); });
+}
+
+/// An importer leaves out the part of a name that a manifest or a command adds: "job.upgradeMode".
+bool is_name_of_key(const std::string& name, const std::string& key) {
+  return key == name || key.ends_with("." + name) || key.ends_with(name + "]");
+}
+
+class KeyComparison {
+ public:
+  KeyComparison(const ScenarioResult& before, const ScenarioResult& now, bool same_overrides)
+      : before_(before), now_(now), same_overrides_(same_overrides) {
+    for (const LinkedKeyPair& pair : differing_linked_keys(before, now)) keys_.push_back(file_change(pair));
+  }
+
+  std::vector<ChangedKey> with(const std::vector<ChangedSetting>& settings) && {
+    const size_t in_files = keys_.size();
+    for (const ChangedSetting& setting : settings)
+      if (!attribute(setting, std::span(keys_).first(in_files))) keys_.push_back(setting_as_key(setting));
+    for (ChangedKey& key : keys_) {
+      for (const ChangedSetting& setting : settings) apply_doubt(setting, key);
+      if (key.kind != KeyKind::kUntested) continue;
+      key.accept = fmt::format("{}={}", key.key, key.now.value_or("unset"));
+      if (is_accepted(key)) key.kind = KeyKind::kAccepted;
+    }
+    return std::move(keys_);
+  }
+
+ private:
+  static const LinkedSetting* linked_setting(const ScenarioResult& side, const std::string& key) {
+    const auto found = std::ranges::find(side.linked_settings, key, &LinkedSetting::key);
+    return found == side.linked_settings.end() ? nullptr : &*found;
+  }
+
+  bool has_moved(const std::string& key) const {
+    const LinkedSetting* const old = linked_setting(before_, key);
+    const LinkedSetting* const current = linked_setting(now_, key);
+    return old != nullptr && current != nullptr ? old->value != current->value : old != current;
+  }
+
+  ChangedKey file_change(const LinkedKeyPair& pair) const {
+    const LinkedKey& latest = pair.now != nullptr ? *pair.now : *pair.before;
+    ChangedKey key{.key = latest.name, .file = pair.file, .line = pair.now != nullptr ? latest.line : 0};
+    if (pair.before != nullptr) key.before = pair.before->value;
+    if (pair.now != nullptr) key.now = pair.now->value;
+    bool read_on_all_sides = true;
+    for (const LinkedKey* side : {pair.before, pair.now}) {
+      if (side == nullptr) continue;
+      read_on_all_sides = read_on_all_sides && !side->settings.empty();
+      for (const std::string& setting : side->settings)
+        if (has_moved(setting) && std::ranges::count(key.settings, setting) == 0) key.settings.push_back(setting);
+    }
+    const auto critical = [](const LinkedKey* side) { return side == nullptr ? std::string() : side->critical; };
+    const bool matters = critical(pair.before) != critical(pair.now);
+    if (read_on_all_sides && (!matters || !key.settings.empty())) return key;
+    key.kind = matters ? KeyKind::kUntested : KeyKind::kHarmless;
+    key.reason = latest.category;
+    if (matters) key.reason = key.settings.empty() ? "the model lacks such settings" : "the model lacks that value";
+    return key;
+  }
+
+  /// Whether the setting follows from other keys of the files, as the number of workers does from the parallelism.
+  bool is_derived(const std::string& key) const {
+    if (same_overrides_) return has_moved(key);
+    // A setting that a line of the files gave can also be gone because `--set` now gives it.
+    const LinkedSetting* const old = linked_setting(before_, key);
+    const LinkedSetting* const current = linked_setting(now_, key);
+    return has_moved(key) && (old == nullptr || old->line == 0) && (current == nullptr || current->line == 0);
+  }
+
+  /// Adds `setting` to those of the `keys` that explain it, and returns whether there are any.
+  bool attribute(const ChangedSetting& setting, std::span<ChangedKey> keys) const {
+    const auto add_where = [&](auto explains) {
+      bool found = false;
+      for (ChangedKey& key : keys) {
+        if (!explains(key)) continue;
+        if (!depends_on_setting(key, setting)) key.settings.push_back(setting.key);
+        found = true;
+      }
+      return found;
+    };
+    const auto is_lost = [](const ChangedKey& key) { return key.kind == KeyKind::kUntested && !key.now; };
+    const bool is_risk = setting.before.empty() && setting.now.empty();
+    if (is_risk) return std::ranges::count_if(keys, is_lost) == 1 && add_where(is_lost);
+    return add_where([&](const ChangedKey& key) {
+             return depends_on_setting(key, setting) ||
+                    (setting.key == setting.real && is_name_of_key(setting.key, key.key));
+           }) ||
+           (is_derived(setting.key) &&
+            add_where([](const ChangedKey& key) { return key.kind == KeyKind::kSimulated; }));
+  }
+
+  static ChangedKey setting_as_key(const ChangedSetting& setting) {
+    ChangedKey key{.key = setting.key, .settings = {setting.key}};
+    if (!setting.before.empty()) key.before = setting.before;
+    if (!setting.now.empty() || setting.before.empty()) key.now = setting.now.empty() ? "yes" : setting.now;
+    return key;
+  }
+
+  static void apply_doubt(const ChangedSetting& setting, ChangedKey& key) {
+    if (setting.doubt.empty() || key.kind == KeyKind::kHarmless || !depends_on_setting(key, setting)) return;
+    const bool is_risk = setting.before.empty() && setting.now.empty() && key.key != setting.key;
+    if (is_risk) key.reason = "the model lacks " + setting.key;
+    if (key.kind == KeyKind::kSimulated) key.reason = setting.doubt;
+    key.kind = KeyKind::kUntested;
+  }
+
+  /// Accepting an unresolved setting by its name is a judgement of the value that it had then.
+  bool is_accepted(const ChangedKey& key) const {
+    const auto is_unresolved_in = [](const ScenarioResult& side, const std::string& name) {
+      return side.gated_settings && std::ranges::any_of(*side.gated_settings, [&](const GatedSetting& one) {
+               return one.key == name && one.kind >= GatedSetting::Kind::kUnresolved;
+             });
+    };
+    return std::ranges::any_of(now_.accepted, [&](const std::string& item) {
+      if (item == key.accept) return true;
+      const bool unresolved_before = is_unresolved_in(before_, item);
+      const bool unresolved_now = is_unresolved_in(now_, item);
+      if (unresolved_before && unresolved_now) return false;
+      return unresolved_before || unresolved_now ? is_name_of_key(item, key.key) : item == key.key;
+    });
+  }
+
+  const ScenarioResult& before_;
+  const ScenarioResult& now_;
+  bool same_overrides_;
+  std::vector<ChangedKey> keys_;
+};
+
+/// The settings that weaken a guarantee, or whose trial regressed.
+std::vector<const ChangedSetting*> proven_causes(const ScenarioComparison& compared) {
+  std::vector<const ChangedSetting*> causes;
+  for (const ChangedSetting& setting : compared.changed_settings)
+    if (setting.weaker || std::ranges::any_of(compared.trials, [&](const FailureTrial& trial) {
+          return !trial.regression.empty() && std::ranges::count(setting.failures, trial.id) != 0;
+        }))
+      causes.push_back(&setting);
+  return causes;
+}
+
+std::string undo_clause(const ChangedKey& key) {
+  const std::string in_file = key.file.empty() ? "" : " in " + key.file;
+  if (!key.before) return fmt::format("remove `{}`{}", key.key, key.file.empty() ? "" : " from " + key.file);
+  if (*key.before == kHiddenValue) return fmt::format("restore `{}`{}", key.key, in_file);
+  return fmt::format("set `{}` back to `{}`{}", key.key, *key.before, in_file);
+}
+
+int severity_of_kind(KeyKind kind) {
+  constexpr KeyKind kOrder[] = {KeyKind::kUntested, KeyKind::kSimulated, KeyKind::kAccepted, KeyKind::kHarmless};
+  return static_cast<int>(std::ranges::find(kOrder, kind) - kOrder);
+}
+
+}  // namespace
+
+std::vector<ChangedKey> changed_keys(const ScenarioResult& before, const ScenarioResult& now,
+                                     const std::vector<ChangedSetting>& settings, bool same_overrides) {
+  return KeyComparison(before, now, same_overrides).with(settings);
+}
+
+std::string undo_remedy(const ScenarioComparison& compared) {
+  constexpr size_t kMostClauses = 4;
+  if (compared.regressions.empty()) return {};
+  const std::vector<const ChangedSetting*> causes = proven_causes(compared);
+  // A regression in the scenario's own runs can be due to any simulated setting.
+  const bool all_proven =
+      std::ssize(compared.regressions) ==
+      std::ranges::count_if(compared.changed_settings, &ChangedSetting::weaker) +
+          std::ranges::count_if(compared.trials, [](const FailureTrial& trial) { return !trial.regression.empty(); });
+  std::vector<std::string> proven;
+  std::vector<std::string> possible;
+  for (const ChangedKey& key : compared.changed_keys) {
+    const auto moves = [&](const ChangedSetting& setting) {
+      return depends_on_setting(key, setting) && (setting.weaker || !setting.failures.empty());
+    };
+    if (std::ranges::any_of(causes, [&](const ChangedSetting* cause) { return moves(*cause); }))
+      proven.push_back(undo_clause(key));
+    else if (!all_proven && !key.settings.empty() &&
+             (key.kind == KeyKind::kSimulated || std::ranges::any_of(compared.changed_settings, moves)))
+      possible.push_back(undo_clause(key));
+  }
+  proven.insert(proven.end(), possible.begin(), possible.end());
+  if (proven.empty()) return {};
+  if (proven.size() == 1) return fmt::format("Undo the edit: {}.", proven.front());
+  return fmt::format("Undo these edits, of which at least one is the cause: {}.", in_prose(proven, kMostClauses));
+}
+
+std::string key_values_text(const ChangedKey& key) {
+  if (key.before == key.now) return "changed (value hidden)";
+  const auto shown = [](const std::optional<std::string>& value) {
+    return !value ? "unset" : value->empty() ? "\"\"" : *value;
+  };
+  return shown(key.before) + " → " + shown(key.now);
+}
+
+std::string key_place_text(const ChangedKey& key) {
+  return key.line == 0 ? key.file : fmt::format("{}:{}", key.file, key.line);
+}
+
+std::string key_class_text(const ChangedKey& key) {
+  switch (key.kind) {
+    case KeyKind::kSimulated:
+      return "simulated";
+    case KeyKind::kHarmless:
+      return fmt::format("harmless ({})", key.reason);
+    case KeyKind::kUntested:
+      return "untested";
+    case KeyKind::kAccepted:
+      return "untested, accepted";
+  }
+  return {};
+}
+
+std::vector<ChangedKey> distinct_changed_keys(const Comparison& comparison) {
+  std::vector<ChangedKey> all;
+  for (const ScenarioComparison& scenario : comparison.scenarios)
+    all.insert(all.end(), scenario.changed_keys.begin(), scenario.changed_keys.end());
+  std::ranges::stable_sort(all, {}, [](const ChangedKey& key) { return severity_of_kind(key.kind); });
+  std::set<std::string> seen;
+  std::erase_if(all, [&](const ChangedKey& key) {
+    return !seen.insert(fmt::format("{} {} {}", key_place_text(key), key.key, key_values_text(key))).second;
+  });
+  return all;
+}
+
+std::string accept_option(const scenarios::SuiteResult& suite, const Comparison& comparison) {
+  std::vector<ChangedKey> untested = distinct_changed_keys(comparison);
+  std::erase_if(untested, [](const ChangedKey& key) { return key.kind != KeyKind::kUntested; });
+  if (untested.empty()) return {};
+  std::vector<std::string> items;
+  const auto add = [&](const std::string& item) {
+    if (std::ranges::count(items, escape::yaml(item)) == 0) items.push_back(escape::yaml(item));
+  };
+  for (const ScenarioResult& scenario : suite.scenarios) {
+    // `--set` replaces the scenario's list.
+    for (const std::string& item : scenario.accepted) add(item);
+    // A new key that the model lacks leaves the runs themselves inconclusive too.
+    for (const scenarios::ReachedDifference& difference : scenario.differences)
+      if (std::ranges::any_of(untested,
+                              [&](const ChangedKey& key) { return is_name_of_key(difference.name, key.key); }))
+        add(difference.name);
+  }
+  for (const ChangedKey& key : untested) add(key.accept);
+  return "--set " + escape::shell(fmt::format("expect.accept=[{}]", fmt::join(items, ", ")));
+}
+
+}  // namespace wavetank::reports

@@ -1,0 +1,34 @@
+// The keys in which a scenario and its linked files differ from the baseline, and what follows from each change.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "reports/baseline.h"
+
+namespace wavetank::reports {
+
+/// The added, removed and changed keys of the linked files, and then those `settings` that no such key explains. Only
+/// the latter if one side has not recorded its files. The trials of `settings` must have run.
+/// `same_overrides`: `--set` gave both sides the same settings.
+std::vector<ChangedKey> changed_keys(const scenarios::ScenarioResult& before, const scenarios::ScenarioResult& now,
+                                     const std::vector<ChangedSetting>& settings, bool same_overrides);
+
+/// A sentence that undoes the changes to which the regressions can be due; "" if no changed key is simulated.
+/// Backticks enclose code.
+std::string undo_remedy(const ScenarioComparison& compared);
+
+/// "8g → 512m", "unset → 4min", "changed (value hidden)".
+std::string key_values_text(const ChangedKey& key);
+/// "deployment.yaml:12", "deployment.yaml" or "".
+std::string key_place_text(const ChangedKey& key);
+/// "harmless (label)", "untested".
+std::string key_class_text(const ChangedKey& key);
+
+/// The changed keys of all scenarios, each once with its worst kind: untested first, and harmless last.
+std::vector<ChangedKey> distinct_changed_keys(const Comparison& comparison);
+
+/// The option `--set expect.accept=…` that accepts every untested key, quoted for a shell; "" if there is none.
+std::string accept_option(const scenarios::SuiteResult& suite, const Comparison& comparison);
+
+}  // namespace wavetank::reports

@@ -1,0 +1,64 @@
+// The worst figures, because those are what a limit is held against.
+#include "reports/fault_changes.h"
+
+#include <algorithm>
+
+namespace wavetank::reports {
+namespace {
+
+using scenarios::RunResult;
+
+/// The parts of a repeated fault or of a rolling deploy have ids such as "deploy#2".
+bool is_part_of_fault(const std::string& part, const std::string& id) { return part.substr(0, part.find('#')) == id; }
+
+/// No value stands for a time that never ended.
+void keep_longer(std::optional<int64_t>& longest, Duration length, bool censored) {
+  if (censored) longest.reset();
+  if (longest) longest = std::max(*longest, length.ns);
+}
+
+std::optional<int64_t> longest_recovery_from(const std::string& id, const RunsBySeed& runs) {
+  std::optional<int64_t> longest = 0;
+  for (const auto& [seed, run] : runs)
+    for (const faults::Episode& episode : run->episodes)
+      if (id.empty() ||
+          std::ranges::any_of(episode.faults, [&](const std::string& part) { return is_part_of_fault(part, id); }))
+        keep_longer(longest, episode.total(), episode.censored);
+  return longest;
+}
+
+bool gap_belongs_to(const std::string& id, const RunResult& run, const faults::OutputGap& gap) {
+  const faults::LedgerEntry* last = nullptr;
+  for (const faults::LedgerEntry& fault : run.ledger)
+    if (fault.started && fault.start < gap.began + gap.length && (last == nullptr || fault.start > last->start))
+      last = &fault;
+  return last != nullptr && is_part_of_fault(last->id, id);
+}
+
+std::optional<int64_t> longest_gap_from(const std::string& id, const RunsBySeed& runs) {
+  std::optional<int64_t> longest = 0;
+  for (const auto& [seed, run] : runs)
+    if (run->consumer && (id.empty() || gap_belongs_to(id, *run, run->consumer->longest_gap)))
+      keep_longer(longest, run->consumer->longest_gap.length, run->consumer->longest_gap.censored);
+  return longest;
+}
+
+}  // namespace
+
+std::vector<FaultChange> fault_changes(const scenarios::ScenarioResult& scenario, const RunsBySeed& before,
+                                       const RunsBySeed& now) {
+  std::vector<FaultChange> changes;
+  const bool described = scenario.subject.faults.size() == scenario.faults.size();
+  for (size_t i = 0; i < scenario.faults.size(); ++i)
+    changes.push_back({scenario.faults[i].id, described ? scenario.subject.faults[i] : scenario.faults[i].id});
+  if (changes.empty()) changes.push_back({"", "no fault"});
+  for (FaultChange& change : changes) {
+    // A single fault answers for the whole run.
+    const std::string id = changes.size() == 1 ? "" : change.id;
+    change.figures = {{"recovery", "ns", longest_recovery_from(id, before), longest_recovery_from(id, now)},
+                      {"output_gap", "ns", longest_gap_from(id, before), longest_gap_from(id, now)}};
+  }
+  return changes;
+}
+
+}  // namespace wavetank::reports

@@ -1,0 +1,185 @@
+// Keys as `terraform plan` shows them, and faults against their limits.
+#include "reports/gate_tables.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "env/escape.h"
+#include "reports/changed_keys.h"
+#include "reports/figure_change.h"
+#include "reports/ink.h"
+#include "reports/words.h"
+
+namespace wavetank::reports {
+namespace {
+
+using TableRow = std::vector<std::string>;
+
+/// Keys that can matter are listed even beyond this number.
+constexpr size_t kListedKeys = 8;
+constexpr size_t kListedFaultRows = 6;
+constexpr size_t kLongestValues = 160;
+constexpr size_t kLongestFaultTitle = 46;
+
+std::string toned_key_class(const ChangedKey& key, const Ink& ink) {
+  const std::string text = escape::terminal(key_class_text(key));
+  if (key.kind == ChangedKey::Kind::kUntested) return ink.doubt(text);
+  return key.kind == ChangedKey::Kind::kHarmless ? ink.faint(text) : text;
+}
+
+/// In columns if these fit.
+std::string key_lines(const std::vector<ChangedKey>& keys, const TerminalOptions& options) {
+  std::vector<TableRow> rows;
+  for (const ChangedKey& key : keys)
+    rows.push_back({fmt::format("{} {}",
+                                !key.before ? '+'
+                                : !key.now  ? '-'
+                                            : '~',
+                                escape::terminal(key.key)),
+                    escape::excerpt(key_values_text(key), kLongestValues), key_class_text(key)});
+  std::vector<size_t> widths = column_widths(rows);
+  if (widths[0] + widths[1] + widths[2] + 8 > options.width()) widths = {0, 0, 0};
+  std::string text;
+  for (size_t i = 0; i < keys.size(); ++i)
+    text += fmt::format("    {}  {}  {}\n", padded(rows[i][0], widths[0]), padded(rows[i][1], widths[1]),
+                        toned_key_class(keys[i], Ink(options.color)));
+  return text;
+}
+
+struct FaultRow {
+  enum class State : uint8_t { kBad, kDoubtful, kGood };
+  State state = State::kGood;
+  TableRow cells;
+};
+
+const FigureChange* figure_named(const std::vector<FigureChange>& figures, std::string_view name) {
+  const auto found = std::ranges::find(figures, name, &FigureChange::figure);
+  return found == figures.end() ? nullptr : &*found;
+}
+
+/// All times of the table are in seconds, so that they compare at a glance.
+std::string table_seconds(int64_t ns) {
+  const double seconds = static_cast<double>(ns) / 1e9;
+  return fmt::format("{:.{}f} s", seconds, seconds < 10 ? 2 : seconds < 100 ? 1 : 0);
+}
+
+/// "24.0 s → 27.0 s (limit 60 s)". A time of zero was not measured, or there was nothing to recover from.
+std::string time_change_cell(const FigureChange* figure, std::optional<Duration> limit) {
+  if (figure == nullptr || (figure->before == 0 && figure->now == 0)) return "–";
+  const auto length = [](const std::optional<int64_t>& ns) {
+    return !ns ? "unfinished" : *ns == 0 ? "–" : table_seconds(*ns);
+  };
+  return fmt::format("{} → {}{}", length(figure->before), length(figure->now),
+                     limit ? fmt::format(" (limit {:g} s)", static_cast<double>(limit->ns) / 1e9) : "");
+}
+
+bool exceeds_limit(const FigureChange* figure, std::optional<Duration> limit) {
+  return figure != nullptr && limit && (!figure->now || *figure->now > limit->ns);
+}
+
+bool has_risen(const FigureChange* figure) {
+  return figure != nullptr && figure->before && (!figure->now || *figure->now > *figure->before);
+}
+
+FaultRow fault_row(const FaultChange& fault, const ScenarioComparison& compared,
+                   const scenarios::ScenarioResult& scenario) {
+  const auto regressed = [](const auto& change) { return change.change == RecoveryChange::Kind::kRegressed; };
+  const FigureChange* const recovery = figure_named(fault.figures, "recovery");
+  const FigureChange* const gap = figure_named(fault.figures, "output_gap");
+  const FigureChange* const all_gaps = figure_named(compared.figures, "output_gap");
+  // The limit is not on the recovery time of an earlier release.
+  const std::optional<Duration> limit = compared.legacy_recovery ? std::nullopt : scenario.recovery_limit;
+  const bool bad = exceeds_limit(recovery, limit) || exceeds_limit(gap, scenario.subject.output_gap_limit) ||
+                   (has_risen(recovery) && std::ranges::any_of(compared.recovery, regressed)) ||
+                   (has_risen(gap) && all_gaps != nullptr && regressed(*all_gaps));
+  const bool fails = scenario.conclusion == scenarios::ScenarioResult::Conclusion::kFailed;
+  const bool passes = scenario.conclusion == scenarios::ScenarioResult::Conclusion::kPassed;
+  const bool alone = compared.faults.size() == 1;
+  return {bad || (alone && (fails || std::ranges::any_of(compared.figures, regressed))) ? FaultRow::State::kBad
+          : passes || (fails && !alone)                                                 ? FaultRow::State::kGood
+                                                                                        : FaultRow::State::kDoubtful,
+          {fault.title, time_change_cell(recovery, limit), time_change_cell(gap, scenario.subject.output_gap_limit)}};
+}
+
+FaultRow trial_row(const FailureTrial& trial) {
+  return {!trial.regression.empty() ? FaultRow::State::kBad
+          : trial.doubt.empty()     ? FaultRow::State::kGood
+                                    : FaultRow::State::kDoubtful,
+          {trial.title + " (trial, mean)", time_change_cell(figure_named(trial.figures, "recovery"), {}),
+           time_change_cell(figure_named(trial.figures, "output_gap"), {})}};
+}
+
+std::vector<FaultRow> fault_rows(const scenarios::SuiteResult& suite, const Comparison& comparison) {
+  std::vector<FaultRow> rows;
+  std::vector<std::string> tried;
+  for (const ScenarioComparison& compared : comparison.scenarios) {
+    const auto scenario = std::ranges::find_if(suite.scenarios, [&](const scenarios::ScenarioResult& one) {
+      return one.name == compared.name && one.path == compared.path;
+    });
+    if (scenario == suite.scenarios.end()) continue;
+    for (const FaultChange& fault : compared.faults) {
+      std::string& title = rows.emplace_back(fault_row(fault, compared, *scenario)).cells.front();
+      if (scenario->usual_failure)
+        title = scenario->usual_failure->title;
+      else if (suite.scenarios.size() > 1)
+        title = fmt::format("{}: {}", compared.name, title);
+    }
+    for (const FailureTrial& trial : compared.trials)
+      if (trial.runs > 0 && std::ranges::count(tried, trial.command) == 0) {
+        tried.push_back(trial.command);
+        rows.push_back(trial_row(trial));
+      }
+  }
+  return rows;
+}
+
+}  // namespace
+
+std::string gate_key_table(const Comparison& comparison, const TerminalOptions& options) {
+  std::vector<ChangedKey> keys = distinct_changed_keys(comparison);
+  const size_t all = keys.size();
+  while (keys.size() > kListedKeys && keys.back().kind == ChangedKey::Kind::kHarmless) keys.pop_back();
+  const size_t omitted = all - keys.size();
+  std::string text;
+  while (!keys.empty()) {
+    const std::string file = keys.front().file;
+    const auto others = std::ranges::stable_partition(keys, [&](const ChangedKey& key) { return key.file == file; });
+    text += fmt::format("  {}\n", file.empty() ? "settings of the scenario" : escape::terminal(file));
+    text += key_lines({keys.begin(), others.begin()}, options);
+    keys.erase(keys.begin(), others.begin());
+  }
+  if (omitted > 0) text += fmt::format("    and {} (--verbose)\n", counted(omitted, "more harmless key"));
+  // Where no key explains it, the scenario's first changed line may: a longer fault, or more input.
+  for (const ScenarioComparison& scenario : comparison.scenarios)
+    if (!scenario.changed.empty() && (all == 0 || (!scenario.regressions.empty() && scenario.remedy.empty())))
+      return text + fmt::format("  {} changed: {}\n", escape::terminal(scenario.name),
+                                escape::excerpt(scenario.changed, kLongestValues));
+  return text;
+}
+
+std::string gate_fault_table(const Contents& contents, const TerminalOptions& options) {
+  std::vector<FaultRow> rows = fault_rows(contents.suite, *contents.comparison);
+  if (rows.empty()) return {};
+  const size_t all = rows.size();
+  if (all > kListedFaultRows + 1) {
+    std::ranges::stable_sort(rows, {}, &FaultRow::state);
+    rows.resize(kListedFaultRows);
+  }
+  std::vector<TableRow> cells{{"fault", "longest recovery", "longest output gap"}};
+  for (FaultRow& row : rows) {
+    row.cells.front() = escape::excerpt(row.cells.front(), kLongestFaultTitle);
+    cells.push_back(row.cells);
+  }
+  const std::vector<size_t> widths = column_widths(cells);
+  const Ink ink(options.color);
+  std::string text = ink.faint("    " + aligned_row(cells.front(), widths)) + "\n";
+  for (const FaultRow& row : rows) {
+    const std::string marks[] = {ink.bad("✗"), ink.doubt("?"), ink.good("✓")};
+    text += fmt::format("  {} {}\n", marks[static_cast<size_t>(row.state)], aligned_row(row.cells, widths));
+  }
+  if (all > rows.size()) text += fmt::format("    and {} more (--verbose)\n", all - rows.size());
+  return text;
+}
+
+}  // namespace wavetank::reports

@@ -1,0 +1,26 @@
+// Matching the keys of the baseline's linked files with the current ones.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "scenarios/result.h"
+
+namespace wavetank::reports {
+
+/// One key on both sides; null on the side that lacks it.
+struct LinkedKeyPair {
+  const scenarios::LinkedKey* before = nullptr;
+  const scenarios::LinkedKey* now = nullptr;
+  std::string file = {};  ///< by its current path
+};
+
+/// Whether both sides have recorded the keys of linked files.
+bool can_compare_linked_keys(const scenarios::ScenarioResult& before, const scenarios::ScenarioResult& now);
+
+/// The keys that were added or changed, in the order of the files, and then the removed ones. They point into the
+/// arguments. Empty unless can_compare_linked_keys().
+std::vector<LinkedKeyPair> differing_linked_keys(const scenarios::ScenarioResult& before,
+                                                 const scenarios::ScenarioResult& now);
+
+}  // namespace wavetank::reports
