@@ -11,6 +11,7 @@
 #include "reports/exploration_text.h"
 #include "reports/failure_groups.h"
 #include "reports/gate.h"
+#include "reports/gate_answer.h"
 #include "reports/ink.h"
 #include "reports/key_figures.h"
 #include "reports/real_text.h"
@@ -249,6 +250,7 @@ std::string changes_text(const Contents& contents, const TerminalOptions& option
 }
 
 std::string render_suite(const Contents& contents, const TerminalOptions& options) {
+  if (contents.comparison != nullptr && !options.verbose) return render_gate_answer(contents, options);
   if (!contents.suite.real_searches.empty()) return render_searches(contents, options);
   const Ink ink(options.color);
   const SuiteResult& suite = contents.suite;

@@ -13,6 +13,7 @@
 #include "reports/consumer_text.h"
 #include "reports/copies_table.h"
 #include "reports/drops.h"
+#include "reports/gate_answer.h"
 #include "reports/measures.h"
 #include "reports/objective.h"
 #include "reports/real_text.h"
@@ -261,6 +262,7 @@ class RunReport {
 }  // namespace
 
 std::string render_run(const Contents& contents, const TerminalOptions& options) {
+  if (contents.comparison != nullptr && !options.verbose) return render_gate_answer(contents, options);
   return contents.suite.real_searches.empty() ? RunReport(contents, options).text()
                                               : render_searches(contents, options);
 }
