@@ -28,7 +28,7 @@ using GateLines = std::vector<std::string>;
 /// Of one kind of reason, so many lines are printed.
 constexpr size_t kReasonsOfAKind = 3;
 
-void add_distinct(GateLines& lines, std::string line) {
+void add_gate_line(GateLines& lines, std::string line) {
   if (!line.empty() && std::ranges::count(lines, line) == 0) lines.push_back(std::move(line));
 }
 
@@ -80,9 +80,9 @@ GateLines short_regressions(const ScenarioComparison& scenario) {
   if (std::ranges::any_of(scenario.recovery, regressed)) parts.emplace_back("a longer recovery");
   for (const FigureChange& change : scenario.figures)
     if (regressed(change))
-      add_distinct(parts, change.figure == "output_gap" ? "a longer output gap"
-                          : change.unit == "ns"         ? "a higher latency"
-                                                        : figure_change_text(change));
+      add_gate_line(parts, change.figure == "output_gap" ? "a longer output gap"
+                           : change.unit == "ns"         ? "a higher latency"
+                                                         : figure_change_text(change));
   return parts;
 }
 
@@ -97,7 +97,7 @@ GateLines regression_reasons(const Comparison& comparison) {
 }
 
 /// Why the runs do not pass by themselves, whatever the baseline was.
-GateLines run_reasons(const scenarios::SuiteResult& suite) {
+GateLines gate_run_reasons(const scenarios::SuiteResult& suite) {
   GateLines lines;
   for (const scenarios::ScenarioResult& scenario : suite.scenarios) {
     const std::string where = suite.scenarios.size() == 1 ? "" : " in " + scenario.name;
@@ -124,14 +124,14 @@ GateLines untested_reasons(const Comparison& comparison) {
     if (key.kind != ChangedKey::Kind::kUntested) continue;
     GateLines names;
     for (const ChangedKey& other : keys)
-      if (other.kind == key.kind && other.reason == key.reason) add_distinct(names, other.key);
-    add_distinct(lines, as_gate_sentence("Untested", in_prose(names, kMostNames) + "; " + key.reason));
+      if (other.kind == key.kind && other.reason == key.reason) add_gate_line(names, other.key);
+    add_gate_line(lines, as_gate_sentence("Untested", in_prose(names, kMostNames) + "; " + key.reason));
   }
   for (const ScenarioComparison& scenario : comparison.scenarios) {
     // The lines on keys come last.
     const auto on_keys = std::ranges::count(scenario.changed_keys, ChangedKey::Kind::kUntested, &ChangedKey::kind);
     for (ptrdiff_t i = 0; i < std::ssize(scenario.untested) - on_keys; ++i)
-      add_distinct(lines, as_gate_sentence("Untested", scenario.untested[i]));
+      add_gate_line(lines, as_gate_sentence("Untested", scenario.untested[i]));
   }
   return lines;
 }
@@ -140,8 +140,8 @@ GateLines uncompared_lines(const Comparison& comparison) {
   GateLines parts;
   size_t added = 0;
   for (const ScenarioComparison& scenario : comparison.scenarios) {
-    for (const std::string& line : scenario.not_compared) add_distinct(parts, as_gate_sentence("Not compared", line));
-    if (scenario.legacy_recovery) add_distinct(parts, std::string(kLegacyComparison));
+    for (const std::string& line : scenario.not_compared) add_gate_line(parts, as_gate_sentence("Not compared", line));
+    if (scenario.legacy_recovery) add_gate_line(parts, std::string(kLegacyComparison));
     added += scenario.presence == ScenarioComparison::Presence::kOnlyNow ? 1 : 0;
   }
   if (added > 0) parts.push_back(fmt::format("Not compared: {} that the baseline lacks.", counted(added, "scenario")));
@@ -153,11 +153,11 @@ GateLines uncompared_lines(const Comparison& comparison) {
 
 GateLines gate_remedies(const scenarios::SuiteResult& suite, const Comparison& comparison) {
   GateLines lines;
-  for (const ScenarioComparison& scenario : comparison.scenarios) add_distinct(lines, scenario.remedy);
+  for (const ScenarioComparison& scenario : comparison.scenarios) add_gate_line(lines, scenario.remedy);
   // Without a regression, a failure is as old as the baseline and has the remedy of any run.
   if (const scenarios::RunResult* const run = quoted_run(suite);
       run != nullptr && (run->remedies_tried || (comparison.regressed == 0 && failing(suite, *run))))
-    add_distinct(lines, remedy_answer(*run));
+    add_gate_line(lines, remedy_answer(*run));
   return lines;
 }
 
@@ -175,8 +175,8 @@ std::string gate_command(const scenarios::SuiteResult& suite, const Comparison& 
 std::string gate_caveats_line(const scenarios::SuiteResult& suite) {
   GateLines caveats;
   for (const scenarios::ScenarioResult& scenario : suite.scenarios) {
-    for (const std::string& caveat : scenario.caveats) add_distinct(caveats, caveat);
-    add_distinct(caveats, basis_note(scenario.subject));
+    for (const std::string& caveat : scenario.caveats) add_gate_line(caveats, caveat);
+    add_gate_line(caveats, basis_note(scenario.subject));
   }
   return caveats.empty() ? "" : fmt::format("  {} (--verbose)\n", counted(caveats.size(), "caveat"));
 }
@@ -193,7 +193,7 @@ std::string render_gate_answer(const Contents& contents, const TerminalOptions& 
   if (contents.trends != nullptr) text += trend_text(*contents.trends, options.color) + "\n";
   GateLines lines;
   append_first(lines, regression_reasons(comparison));
-  append_first(lines, run_reasons(suite));
+  append_first(lines, gate_run_reasons(suite));
   append_first(lines, untested_reasons(comparison));
   append_first(lines, uncompared_lines(comparison));
   append_first(lines, gate_remedies(suite, comparison));

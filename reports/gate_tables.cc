@@ -14,13 +14,13 @@
 namespace wavetank::reports {
 namespace {
 
-using TableRow = std::vector<std::string>;
+using GateCells = std::vector<std::string>;
 
 /// Keys that can matter are listed even beyond this number.
 constexpr size_t kListedKeys = 8;
-constexpr size_t kListedFaultRows = 6;
+constexpr size_t kListedGateRows = 6;
 constexpr size_t kLongestValues = 160;
-constexpr size_t kLongestFaultTitle = 46;
+constexpr size_t kLongestGateTitle = 46;
 
 std::string toned_key_class(const ChangedKey& key, const Ink& ink) {
   const std::string text = escape::terminal(key_class_text(key));
@@ -30,7 +30,7 @@ std::string toned_key_class(const ChangedKey& key, const Ink& ink) {
 
 /// In columns if these fit.
 std::string key_lines(const std::vector<ChangedKey>& keys, const TerminalOptions& options) {
-  std::vector<TableRow> rows;
+  std::vector<GateCells> rows;
   for (const ChangedKey& key : keys)
     rows.push_back({fmt::format("{} {}",
                                 !key.before ? '+'
@@ -47,10 +47,10 @@ std::string key_lines(const std::vector<ChangedKey>& keys, const TerminalOptions
   return text;
 }
 
-struct FaultRow {
+struct GateRow {
   enum class State : uint8_t { kBad, kDoubtful, kGood };
   State state = State::kGood;
-  TableRow cells;
+  GateCells cells;
 };
 
 const FigureChange* figure_named(const std::vector<FigureChange>& figures, std::string_view name) {
@@ -59,7 +59,7 @@ const FigureChange* figure_named(const std::vector<FigureChange>& figures, std::
 }
 
 /// All times of the table are in seconds, so that they compare at a glance.
-std::string table_seconds(int64_t ns) {
+std::string gate_seconds(int64_t ns) {
   const double seconds = static_cast<double>(ns) / 1e9;
   return fmt::format("{:.{}f} s", seconds, seconds < 10 ? 2 : seconds < 100 ? 1 : 0);
 }
@@ -68,13 +68,13 @@ std::string table_seconds(int64_t ns) {
 std::string time_change_cell(const FigureChange* figure, std::optional<Duration> limit) {
   if (figure == nullptr || (figure->before == 0 && figure->now == 0)) return "–";
   const auto length = [](const std::optional<int64_t>& ns) {
-    return !ns ? "unfinished" : *ns == 0 ? "–" : table_seconds(*ns);
+    return !ns ? "unfinished" : *ns == 0 ? "–" : gate_seconds(*ns);
   };
   return fmt::format("{} → {}{}", length(figure->before), length(figure->now),
                      limit ? fmt::format(" (limit {:g} s)", static_cast<double>(limit->ns) / 1e9) : "");
 }
 
-bool exceeds_limit(const FigureChange* figure, std::optional<Duration> limit) {
+bool is_now_over_limit(const FigureChange* figure, std::optional<Duration> limit) {
   return figure != nullptr && limit && (!figure->now || *figure->now > limit->ns);
 }
 
@@ -82,36 +82,36 @@ bool has_risen(const FigureChange* figure) {
   return figure != nullptr && figure->before && (!figure->now || *figure->now > *figure->before);
 }
 
-FaultRow fault_row(const FaultChange& fault, const ScenarioComparison& compared,
-                   const scenarios::ScenarioResult& scenario) {
+GateRow compared_fault_row(const FaultChange& fault, const ScenarioComparison& compared,
+                           const scenarios::ScenarioResult& scenario) {
   const auto regressed = [](const auto& change) { return change.change == RecoveryChange::Kind::kRegressed; };
   const FigureChange* const recovery = figure_named(fault.figures, "recovery");
   const FigureChange* const gap = figure_named(fault.figures, "output_gap");
   const FigureChange* const all_gaps = figure_named(compared.figures, "output_gap");
   // The limit is not on the recovery time of an earlier release.
   const std::optional<Duration> limit = compared.legacy_recovery ? std::nullopt : scenario.recovery_limit;
-  const bool bad = exceeds_limit(recovery, limit) || exceeds_limit(gap, scenario.subject.output_gap_limit) ||
+  const bool bad = is_now_over_limit(recovery, limit) || is_now_over_limit(gap, scenario.subject.output_gap_limit) ||
                    (has_risen(recovery) && std::ranges::any_of(compared.recovery, regressed)) ||
                    (has_risen(gap) && all_gaps != nullptr && regressed(*all_gaps));
   const bool fails = scenario.conclusion == scenarios::ScenarioResult::Conclusion::kFailed;
   const bool passes = scenario.conclusion == scenarios::ScenarioResult::Conclusion::kPassed;
   const bool alone = compared.faults.size() == 1;
-  return {bad || (alone && (fails || std::ranges::any_of(compared.figures, regressed))) ? FaultRow::State::kBad
-          : passes || (fails && !alone)                                                 ? FaultRow::State::kGood
-                                                                                        : FaultRow::State::kDoubtful,
+  return {bad || (alone && (fails || std::ranges::any_of(compared.figures, regressed))) ? GateRow::State::kBad
+          : passes || (fails && !alone)                                                 ? GateRow::State::kGood
+                                                                                        : GateRow::State::kDoubtful,
           {fault.title, time_change_cell(recovery, limit), time_change_cell(gap, scenario.subject.output_gap_limit)}};
 }
 
-FaultRow trial_row(const FailureTrial& trial) {
-  return {!trial.regression.empty() ? FaultRow::State::kBad
-          : trial.doubt.empty()     ? FaultRow::State::kGood
-                                    : FaultRow::State::kDoubtful,
+GateRow trial_row(const FailureTrial& trial) {
+  return {!trial.regression.empty() ? GateRow::State::kBad
+          : trial.doubt.empty()     ? GateRow::State::kGood
+                                    : GateRow::State::kDoubtful,
           {trial.title + " (trial, mean)", time_change_cell(figure_named(trial.figures, "recovery"), {}),
            time_change_cell(figure_named(trial.figures, "output_gap"), {})}};
 }
 
-std::vector<FaultRow> fault_rows(const scenarios::SuiteResult& suite, const Comparison& comparison) {
-  std::vector<FaultRow> rows;
+std::vector<GateRow> gate_rows(const scenarios::SuiteResult& suite, const Comparison& comparison) {
+  std::vector<GateRow> rows;
   std::vector<std::string> tried;
   for (const ScenarioComparison& compared : comparison.scenarios) {
     const auto scenario = std::ranges::find_if(suite.scenarios, [&](const scenarios::ScenarioResult& one) {
@@ -119,7 +119,7 @@ std::vector<FaultRow> fault_rows(const scenarios::SuiteResult& suite, const Comp
     });
     if (scenario == suite.scenarios.end()) continue;
     for (const FaultChange& fault : compared.faults) {
-      std::string& title = rows.emplace_back(fault_row(fault, compared, *scenario)).cells.front();
+      std::string& title = rows.emplace_back(compared_fault_row(fault, compared, *scenario)).cells.front();
       if (scenario->usual_failure)
         title = scenario->usual_failure->title;
       else if (suite.scenarios.size() > 1)
@@ -159,22 +159,22 @@ std::string gate_key_table(const Comparison& comparison, const TerminalOptions& 
 }
 
 std::string gate_fault_table(const Contents& contents, const TerminalOptions& options) {
-  std::vector<FaultRow> rows = fault_rows(contents.suite, *contents.comparison);
+  std::vector<GateRow> rows = gate_rows(contents.suite, *contents.comparison);
   if (rows.empty()) return {};
   const size_t all = rows.size();
-  if (all > kListedFaultRows + 1) {
-    std::ranges::stable_sort(rows, {}, &FaultRow::state);
-    rows.resize(kListedFaultRows);
+  if (all > kListedGateRows + 1) {
+    std::ranges::stable_sort(rows, {}, &GateRow::state);
+    rows.resize(kListedGateRows);
   }
-  std::vector<TableRow> cells{{"fault", "longest recovery", "longest output gap"}};
-  for (FaultRow& row : rows) {
-    row.cells.front() = escape::excerpt(row.cells.front(), kLongestFaultTitle);
+  std::vector<GateCells> cells{{"fault", "longest recovery", "longest output gap"}};
+  for (GateRow& row : rows) {
+    row.cells.front() = escape::excerpt(row.cells.front(), kLongestGateTitle);
     cells.push_back(row.cells);
   }
   const std::vector<size_t> widths = column_widths(cells);
   const Ink ink(options.color);
   std::string text = ink.faint("    " + aligned_row(cells.front(), widths)) + "\n";
-  for (const FaultRow& row : rows) {
+  for (const GateRow& row : rows) {
     const std::string marks[] = {ink.bad("✗"), ink.doubt("?"), ink.good("✓")};
     text += fmt::format("  {} {}\n", marks[static_cast<size_t>(row.state)], aligned_row(row.cells, widths));
   }
