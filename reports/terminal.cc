@@ -12,6 +12,7 @@
 #include "reports/exploration_text.h"
 #include "reports/failure_groups.h"
 #include "reports/gate.h"
+#include "reports/gate_answer.h"
 #include "reports/ink.h"
 #include "reports/key_figures.h"
 #include "reports/objective.h"
@@ -281,6 +282,7 @@ std::string changes_text(const Contents& contents, const TerminalOptions& option
 }
 
 std::string render_suite(const Contents& contents, const TerminalOptions& options) {
+  if (contents.comparison != nullptr && !options.verbose) return render_gate_answer(contents, options);
   if (!contents.suite.real_searches.empty()) return render_searches(contents, options);
   if (is_one_scenario(contents, options)) return render_run(contents, options);
   const Ink ink(options.color);

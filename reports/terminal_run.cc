@@ -12,6 +12,7 @@
 #include "reports/consumer_text.h"
 #include "reports/copies_table.h"
 #include "reports/drops.h"
+#include "reports/gate_answer.h"
 #include "reports/measures.h"
 #include "reports/objective.h"
 #include "reports/real_text.h"
@@ -232,6 +233,7 @@ class RunReport {
 }  // namespace
 
 std::string render_run(const Contents& contents, const TerminalOptions& options) {
+  if (contents.comparison != nullptr && !options.verbose) return render_gate_answer(contents, options);
   if (!contents.suite.real_searches.empty()) return render_searches(contents, options);
   if (is_answered_briefly(contents, options) && !contents.suite.scenarios.empty())
     return render_short_answer(contents, options);
