@@ -105,6 +105,7 @@ Result<scenarios::RealFiles> read_linked_files(std::string_view system, const sc
   std::erase_if(files.values, [&](const scenarios::RealValue& value) {
     return value.key.starts_with("job.sinks.") && scenario(replaced(value.key, ".mode", ".partitions")).empty();
   });
+  files.lines = std::move(inputs->lines);
   return files;
 }
 

@@ -15,6 +15,7 @@
 #include "reports/gate.h"
 #include "reports/ink.h"
 #include "reports/over_limit.h"
+#include "reports/recovery_rules.h"
 #include "reports/words.h"
 
 namespace wavetank::reports {
@@ -231,12 +232,6 @@ bool has_legacy_episodes(const SuiteResult& suite) {
   return std::ranges::any_of(suite.runs, [](const RunResult& run) { return run.legacy_episodes.has_value(); });
 }
 
-uint32_t recovery_rule_in(const SuiteResult& suite) {
-  uint32_t rule = 0;
-  for (const RunResult& run : suite.runs) rule = std::max(rule, run.recovery_rule);
-  return rule;
-}
-
 /// With the recoveries that a release up to 0.2 would have found. A real run has no such measure.
 SuiteResult with_legacy_episodes(SuiteResult suite) {
   for (RunResult& run : suite.runs)
@@ -319,7 +314,7 @@ Comparison compare(const SuiteResult& before, const SuiteResult& now, const Nois
 Comparison compare_with_trials(const SuiteResult& before, const SuiteResult& now, const NoiseFloor& floor,
                                const TryFailure& try_failure) {
   const Redefined redefined = has_legacy_episodes(before) != has_legacy_episodes(now) ? Redefined::kAllFigures
-                              : recovery_rule_in(before) != recovery_rule_in(now)     ? Redefined::kRecovery
+                              : !have_comparable_recoveries(before, now)              ? Redefined::kRecovery
                                                                                       : Redefined::kNothing;
   Comparison comparison =
       redefined == Redefined::kNothing

@@ -11,6 +11,7 @@
 #include "faults/plan.h"
 #include "scenarios/failure_spec.h"
 #include "scenarios/fault_phase.h"
+#include "scenarios/linked_line.h"
 #include "scenarios/linked_setting.h"
 #include "wavetank/option.h"
 
@@ -138,6 +139,7 @@ struct Scenario {
   FailureSpec failures;  ///< for `wavetank tune`; a run ignores it
   Expectations expect;
   Reproduction reproduces;
+  std::vector<LinkedLine> linked_lines;  ///< how to write a setting in the files of `settings_from`
   /// For how long the system runs before time 0, with free resources. A ScaleExtension sets it; no key does.
   Duration warm_up;
   std::optional<UsualFailure> usual_failure;  ///< no key sets it

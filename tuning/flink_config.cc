@@ -8,6 +8,7 @@
 
 #include "engine/job/plan.h"
 #include "env/escape.h"
+#include "systems/advice/linked_lines.h"
 #include "systems/barrier/spec.h"
 #include "systems/barrier/text/lints.h"
 #include "systems/keys/real_keys.h"
@@ -68,7 +69,7 @@ class FlinkLines {
     else if (const auto real = keys::to_real("flink", key, setting.substr(key.size() + 1),
                                              {pipeline::pipeline_of(scenario_).flink_version});
              real && !key.starts_with("engine.heartbeat."))
-      append_once(lines_, real->line.starts_with(real->key + ":") ? real->line : "# " + real->line);
+      real->line.starts_with(real->key + ":") ? set(real->key, real->value) : append_once(lines_, "# " + real->line);
     else
       comment(escape::terminal(setting) + " has no Flink configuration key.");
   }
@@ -85,6 +86,7 @@ class FlinkLines {
 
  private:
   bool since(int major_number, int minor_number) const { return version_ >= FlinkVersion{major_number, minor_number}; }
+  bool is_linked() const { return !scenario_.linked_lines.empty(); }
   static void append_once(std::vector<std::string>& lines, std::string line) {
     if (std::ranges::count(lines, line) == 0) lines.push_back(std::move(line));
   }
@@ -93,7 +95,9 @@ class FlinkLines {
   void aside(const std::string& text) {
     if (all_comments_) comment(text);
   }
-  void set(std::string_view key, const std::string& value) { append_once(lines_, fmt::format("{}: {}", key, value)); }
+  void set(std::string_view key, const std::string& value) {
+    append_once(lines_, systems::real_line(scenario_, key, value));
+  }
   void set_duration(std::string_view key, Duration time) {
     set(key, flink_duration(time));
     if (in_whole_milliseconds(time) != time) comment(format_option(time) + " is rounded to whole milliseconds.");
@@ -259,7 +263,7 @@ class FlinkLines {
     } else if (key == "engine.slots.request_timeout" && engine_.slots.request_timeout > 0_s) {
       set("slot.request.timeout", flink_millis(engine_.slots.request_timeout));
       needs_cluster_restart("slot.request.timeout");
-    } else if (key == "engine.slots.startup_time") {
+    } else if (key == "engine.slots.startup_time" && (!is_linked() || engine_.slots.provider == "standalone")) {
       // In Flink, 0 means that slot requests never fail at once.
       set("resourcemanager.standalone.start-up-time", flink_millis(std::max(engine_.slots.startup_time, 1_ms)));
       needs_cluster_restart("start-up-time");
@@ -278,7 +282,8 @@ class FlinkLines {
     const pipeline::WorkersSpec& workers = pipeline::machines_of(scenario_).workers;
     const uint32_t required =
         (engine::make_plan(pipeline::job_of(scenario_)).slots + workers.slots - 1) / workers.slots;
-    if (workers.count > required) {
+    // A linked file may have spare TaskManagers that this choice removes.
+    if (is_linked() ? engine_.slots.provider == "on_demand" && workers.count >= required : workers.count > required) {
       set("slotmanager.redundant-taskmanager-num", flink_int(workers.count - required));
       comment("redundant-taskmanager-num keeps the spare TaskManagers on native Kubernetes and YARN.");
     }

@@ -13,6 +13,22 @@ namespace {
 
 using scenarios::option;
 
+/// A short form of `expect.guarantee`, and so never written.
+Option exactly_once_option() {
+  Option key{.name = "exactly_once",
+             .type = OptionType::kBoolean,
+             .summary = "`true` is short for `guarantee: exactly_once`."};
+  key.set = [](void* spec, std::string_view text) -> Result<void> {
+    bool asked = false;
+    if (Result<void> read = parse_option(text, asked); !read) return read;
+    if (!asked) return make_error(ErrorCode::kInvalid, "false names no guarantee; write `guarantee: at_least_once`");
+    static_cast<ApplicationSpec*>(spec)->guarantee = "exactly_once";
+    return {};
+  };
+  key.get = [](const void*) { return std::string(); };
+  return key;
+}
+
 const OptionTable& setup_command_options() {
   using P = ProgramSpec;
   static const OptionTable table(
@@ -205,14 +221,22 @@ const OptionTable& application_expect_options() {
   using A = ApplicationSpec;
   static const OptionTable table(
       "expect",
-      {option("output_gap", &A::output_gap, "Limit on the longest time without a new result."),
+      {option(
+           "guarantee", &A::guarantee,
+           "The guarantee of each output that states none. `exactly_once` also replaces an output's `at_least_once`.")
+           .one_of({"auto", "exactly_once", "at_least_once"}),
+       exactly_once_option(), option("output_gap", &A::output_gap, "Limit on the longest time without a new result."),
        section("latency", &A::latency, latency_limit_options(), "Limits on the time from a record to its result.")});
   return table;
 }
 
 OutputSpec ApplicationSpec::output(const std::string& name) const {
   const auto found = std::ranges::find(outputs, name, &OutputSpec::name);
-  return found == outputs.end() ? OutputSpec{name} : *found;
+  OutputSpec own = found == outputs.end() ? OutputSpec{name} : *found;
+  // Wavetank writes `at_least_once` into scenarios itself, and that must not weaken what the user expects.
+  if (own.guarantee == "auto" || (own.guarantee == "at_least_once" && guarantee == "exactly_once"))
+    own.guarantee = guarantee;
+  return own;
 }
 
 bool ApplicationSpec::is_topic(const OutputSpec& output) const {

@@ -105,6 +105,7 @@ struct ApplicationSpec {
   Duration ready_within = 120_s;
   Duration restart_delay = 1_s;
   Duration settle = 2_s;
+  std::string guarantee = "auto";  ///< of each output that states none
   std::optional<Duration> output_gap;
   faults::LatencyLimits latency;
   std::string date = {};  ///< the first day of virtual time; "": the default

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "faults/cross_check.h"
 #include "faults/latency_histogram.h"
 #include "faults/output_recovery.h"
 #include "faults/output_series.h"
@@ -75,7 +76,10 @@ std::vector<faults::Episode> recoveries(const TimedRun& run) {
   }
   std::vector<faults::Episode> outages;
   if (!run.converged) outages.push_back(faults::unfinished_recovery(hits, run.ended));
-  return faults::output_recoveries(sinks, hits, outages);
+  std::vector<faults::Episode> episodes = faults::output_recoveries(sinks, hits, outages);
+  for (const faults::SinkOutput& sink : sinks)
+    faults::cross_check_recoveries(faults::held_results(sink), run.ledger, episodes);
+  return episodes;
 }
 
 bool lacks_usual_delay(const TimedRun& run) {

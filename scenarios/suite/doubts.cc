@@ -73,6 +73,23 @@ void add_waived(const ScenarioResult& scenario, const std::vector<const RunResul
   }
 }
 
+/// Other seeds may have met the limit, so the tally of the check does not show this.
+void add_understated(const ScenarioResult& scenario, const std::vector<const RunResult*>& runs,
+                     std::vector<std::string>& doubts) {
+  constexpr std::string_view kSubject = "recovery-time was waived";
+  if (std::ranges::any_of(scenario.reasons, [&](const std::string& line) { return line.starts_with(kSubject); }))
+    return;
+  std::string waiver;
+  const DoubtedRuns doubted = runs_where(runs, [&](const RunResult& run) {
+    const auto finding = std::ranges::find(run.findings, "recovery-time", &Finding::invariant);
+    if (finding == run.findings.end() || finding->waivers.empty()) return false;
+    if (std::ranges::none_of(run.episodes, &faults::Episode::understated)) return false;
+    if (waiver.empty()) waiver = finding->waivers.front();
+    return true;
+  });
+  if (!doubted.runs.empty()) doubts.push_back(fmt::format("{}{}: {}", kSubject, doubted.where(), waiver));
+}
+
 void add_unaccepted(const ScenarioResult& scenario, const std::vector<const RunResult*>& runs,
                     std::vector<std::string>& doubts) {
   for (const ReachedDifference& difference : scenario.differences) {
@@ -91,6 +108,7 @@ std::vector<std::string> doubts_about(const ScenarioResult& judged, const std::v
   std::vector<std::string> doubts;
   add_undelivered(judged, runs, doubts);
   add_waived(judged, runs, doubts);
+  add_understated(judged, runs, doubts);
   add_unaccepted(judged, runs, doubts);
   for (std::string& doubt : phase_doubts(runs)) doubts.push_back(std::move(doubt));
   return doubts;

@@ -30,7 +30,13 @@ Scenario concrete_scenario(const Scenario& scenario, uint64_t seed) {
 Scenario reproducer_of(const Scenario& scenario, const RunResult& failed, const std::string& build) {
   Scenario reproducer = concrete_scenario(scenario, failed.seed);
   if (failed.real && failed.real->deterministic)
-    reproducer.reproduces = {build, failed.seed, to_string(failed.digest), violated_by(failed), "deterministic"};
+    reproducer.reproduces = {build,
+                             failed.seed,
+                             to_string(failed.digest),
+                             violated_by(failed),
+                             "deterministic",
+                             failed.real->minimal_environment ? "minimal" : "",
+                             failed.real->host};
   // None of these says anything of what another run of it must be like.
   if (failed.real || failed.outcome == Outcome::kNondeterministic || failed.outcome == Outcome::kTooSlow)
     return reproducer;
@@ -89,6 +95,7 @@ bool keeps_same_failure(const std::string& path, const Scenario& reproducer) {
   // What differs from build to build says nothing about which failure it is.
   const auto failure = [](Scenario scenario) {
     scenario.reproduces.build = scenario.reproduces.digest = "";
+    scenario.reproduces.host.clear();
     for (faults::Fault& fault : scenario.faults.faults) fault.anchor.reset();
     return write_scenario(scenario);
   };

@@ -94,6 +94,10 @@ bool was_hit_without_delay(const RunResult* run) {
   return run->episodes.empty() && finding != run->findings.end() && finding->verdict == faults::Verdict::kHolds;
 }
 
+bool has_understated_recovery(const RunResult* run) {
+  return std::ranges::any_of(run->episodes, &faults::Episode::understated);
+}
+
 /// A quantile is not judged on a sample that nobody chose for it, unless that sample decides it or exceeds the limit.
 std::vector<LimitVerdict> judge_limits(const ScenarioResult& asked, const RecoverySample& sample, const Runs& runs) {
   const uint64_t have =
@@ -102,6 +106,11 @@ std::vector<LimitVerdict> judge_limits(const ScenarioResult& asked, const Recove
   for (const LimitVerdict& one : asked.limits) {
     LimitVerdict& verdict =
         verdicts.emplace_back(judge_limit(one.percent, one.limit, have, sample.independent_over(one.limit)));
+    if (std::ranges::any_of(runs, has_understated_recovery)) {
+      verdict.verdict = LimitVerdict::Kind::kInconclusive;
+      verdict.summary = "cannot be judged, because a recovery is only a lower bound";
+      continue;
+    }
     const bool lacks_seeds =
         asked.automatic_seeds && verdict.verdict == LimitVerdict::Kind::kInconclusive && verdict.over == 0;
     if (runs.size() != 1 && !lacks_seeds) continue;
@@ -310,6 +319,8 @@ ScenarioResult judge(const ScenarioResult& asked, const Runs& runs, bool complet
   result.name = asked.name;
   result.linked_settings = asked.linked_settings;
   result.gated_settings = asked.gated_settings;
+  result.linked_keys = asked.linked_keys;
+  result.accepted = asked.accepted;
   result.system = asked.system;
   result.path = asked.path;
   result.summary = asked.summary;

@@ -111,11 +111,13 @@ ReadResult read_scenario_text(std::span<const SystemKind> systems, const std::st
   RealFileReport linked = merge_real_files(root, sources, kind->name, long_overrides);
   if (!linked.problems.empty()) return {std::nullopt, std::move(linked.problems)};
   result.notes = std::move(linked.notes);
+  scenario.linked_lines = std::move(linked.lines);
   std::ranges::move(restore_secrets(root, sources, scenario), std::back_inserter(result.notes));
   const std::vector<std::string> settings = translate_overrides(root, kind->name, long_overrides, result.problems);
   SectionReader reader(sources, settings);
   scenario.path = path;
   scenario.linked_settings = std::move(linked.settings);
+  scenario.linked_keys = std::move(linked.keys);
   scenario.text = sources.files.size() == 1 ? std::string(text) : yaml_of(root);
   reader.suggest_keys_of(*kind);
   prepare_tree(root, scenario, settings, reader, result);

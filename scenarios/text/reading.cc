@@ -139,8 +139,8 @@ void Reading::check_accepted(std::span<const SystemKind> systems) {
   for (const DifferenceName& difference : scenario_.system.kind().differences) own.push_back(difference.name);
   for (size_t i = 0; i < scenario_.expect.accept.size(); ++i) {
     const std::string& name = scenario_.expect.accept[i];
-    // The name of a real setting stays valid when a linked file no longer has that setting.
-    if (std::ranges::count(known, name) != 0 || name.find_first_of("._") != std::string::npos) continue;
+    // The name of a real setting stays valid when a linked file no longer has that setting, and so does KEY=VALUE.
+    if (std::ranges::count(known, name) != 0 || name.find_first_of("._=") != std::string::npos) continue;
     std::string hint = did_you_mean(name, known);
     if (hint.empty())
       hint = own.empty() ? "this system has no named differences"

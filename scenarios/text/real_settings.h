@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "scenarios/linked_line.h"
 #include "scenarios/linked_setting.h"
 #include "scenarios/text/sources.h"
 
@@ -28,6 +29,7 @@ struct RealFiles {
   std::vector<std::string> unresolved;
   std::vector<std::string> warnings;
   std::vector<LinkedKey> keys = {};
+  std::vector<LinkedLine> lines = {};
 };
 
 /// The items of `settings_from`.
@@ -63,6 +65,7 @@ struct RealFileReport {
   std::vector<Problem> notes;
   std::vector<LinkedSetting> settings = {};  ///< those that took effect
   std::vector<LinkedKey> keys = {};
+  std::vector<LinkedLine> lines = {};
 };
 
 /// Replaces `settings_from` in the merged tree by the settings of those files, which are appended to `sources` without

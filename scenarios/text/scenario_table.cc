@@ -141,6 +141,10 @@ const OptionTable& reproduces_options() {
           option("digest", &Reproduction::digest, "The digest of the failing run. Absent if the run crashed."),
           option("violated", &Reproduction::violated, "The invariants that the run violated."),
           option("mode", &Reproduction::mode, "`deterministic` if real programs ran in virtual time."),
+          option("environment", &Reproduction::environment,
+                 "`minimal` if those programs had fixed variables, user and paths, and not the user's."),
+          option("host", &Reproduction::host,
+                 "Hashes of what that run took from its machine, by which a replay says what differs."),
       });
   return table;
 }
@@ -233,7 +237,8 @@ std::vector<Option> accounting_options() {
 std::vector<Option> tolerance_options() {
   return {option("accept", &Expectations::accept,
                  "Names of differences from the real system that do not make a passing run inconclusive. For `wavetank "
-                 "test`, also `needless-duplicates` and `reordering`."),
+                 "test`, also `needless-duplicates` and `reordering`. For `--baseline`, also untested changes as "
+                 "KEY=VALUE."),
           option("exits", &Expectations::exits,
                  "The most times that the application's processes may exit by themselves in a real run.")};
 }

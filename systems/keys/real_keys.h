@@ -46,11 +46,21 @@ struct RealKey {
   std::vector<std::string> names() const;
 };
 
+/// What the real system needs for a scenario's setting, besides the line of its row.
+struct Supplement {
+  std::string_view setting;     ///< "KEY=VALUE", or "KEY" for every value; `*` stands for every sink
+  std::string_view comment;     ///< a whole line; "": there is none
+  std::string_view real = {};   ///< a real key to set; if it is the row's own, it replaces the row's line
+  std::string_view value = {};  ///< of that key
+  std::string_view when = {};   ///< as RealKey::when
+};
+
 struct KeyTable {
   std::string_view system;  ///< as in a scenario: "barrier"
   std::string_view title;   ///< "Flink"
   std::string_view line;    ///< of its configuration file, with {} for the key and the value
   std::vector<RealKey> keys;
+  std::vector<Supplement> supplements = {};
 };
 
 /// The scenario's value for a real one. The error says what is expected and never quotes `value`.

@@ -158,6 +158,12 @@ class Meaning(Case):
                       self.problems("shop.yaml", "--set", "faults.F1.crash=worker-3")[0]["message"])
         self.wavetank("validate", "shop.yaml", "--set", "faults.F1.crash=worker-3", "--set", "workers=3")
 
+    def test_an_application_can_expect_exactly_once(self):
+        (self.folder / "shop.yaml").write_text(APPLICATION + "expect: {exactly_once: true}\n")
+        self.wavetank("validate", "shop.yaml")
+        self.assertIn("guarantee: at_least_once",
+                      self.problems("shop.yaml", "--set", "expect.exactly_once=false")[0]["message"])
+
     def test_explain_names_the_short_forms(self):
         self.assertIn("A plain value sets `max`.", self.wavetank("explain", "expect.recovery_time").stdout)
         self.assertIn("it sets `add`", self.wavetank("explain", "faults[].delay").stdout)
