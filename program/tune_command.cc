@@ -31,6 +31,7 @@
 #include "systems/built_in.h"
 #include "systems/pipeline/plan_variants.h"
 #include "tuning/kept_worlds.h"
+#include "tuning/result/final_figures.h"
 #include "tuning/sizing/setup_settings.h"
 #include "tuning/sizing/sizing.h"
 #include "tuning/tune.h"
@@ -54,6 +55,7 @@ struct TuneRequest {
   bool backfill = false;
   std::string budget;
   uint64_t most_runs = 0;
+  bool until_decided = false;
   std::string worlds;
   std::string measured;
   std::string json;
@@ -81,12 +83,14 @@ void describe_tune(CLI::App& tune, TuneRequest& own, Request& request, OptionTex
   tune.add_option("--runs", own.most_runs,
                   "Limit the number of simulations instead of the time, for reproducible results")
       ->type_name("N");
+  tune.add_flag("--until-decided", own.until_decided, "Exceed --budget and --runs as far as the decision requires");
   add_text(tune, "--seed", texts.seed, "S", "Random seed (default: 1)");
   add_jobs(tune, request, "Simulations to run in parallel (default: one per processor)");
   add_text(tune, "--cache,--worlds", own.worlds, "DIR",
            "Cache simulation results in DIR, to resume after an interruption or share the work among machines");
   add_text(tune, "--shard", texts.shard, "2/4|auto", "This machine's number among those that share --cache");
-  tune.add_flag("-v,--verbose", request.verbose, "Also print every column and the analytical optimum");
+  tune.add_flag("-v,--verbose", request.verbose,
+                "Also print every figure, caveat and step, and the full configuration");
   add_output(tune, "--json", own.json, "Write the results as JSON");
   add_output(tune, "--html", own.html, "Write the results as an HTML report");
   add_settings(tune, request);
@@ -104,11 +108,11 @@ void describe_tune(CLI::App& tune, TuneRequest& own, Request& request, OptionTex
       "  wavetank tune job.yaml --size --subject-to \"latency.p99 < 5s\" --subject-to \"recovery_time.p90 < 90s\"\n"
       "\n"
       "Exit codes:\n"
-      "  0    a setting is recommended\n"
+      "  0    a setting is decided\n"
       "  1    no setting can be recommended\n"
       "  2    usage error or invalid scenario\n"
       "  3    internal error\n"
-      "  6    a setting is recommended, but it may miss a limit or may not be the best\n"
+      "  6    undecided: the best setting so far may miss a limit, or may not be the best\n"
       "  130  interrupted");
 }
 
@@ -181,6 +185,37 @@ std::vector<std::string> advice(const std::string& file, const Tuning& tuning) {
   return advice(file, settings, durations);
 }
 
+/// Those of the notes that name a setting without effect are urgent: the user may believe that it was simulated.
+void add_lint_caveats(const std::string& file, Tuning& tuning) {
+  const scenarios::ReadResult read = systems::read_scenario(file, tuning.settings);
+  const std::vector<std::string> ignored =
+      read.scenario ? scenarios::without_effect(*read.scenario) : std::vector<std::string>();
+  for (const std::string& sentence : advice(file, tuning)) {
+    if (std::ranges::count(ignored, sentence) != 0)
+      tuning::add_urgent_caveat(tuning, sentence);
+    else
+      tuning.notes.push_back(sentence);
+  }
+}
+
+TuneProgress::Style progress_style(const Request& request) {
+  if (terminal(STDERR_FILENO, request)) return TuneProgress::Style::kLive;
+  return request.verbose ? TuneProgress::Style::kVerbose : TuneProgress::Style::kSparse;
+}
+
+/// The options that a printed command must repeat, besides those that TuneOptions has as they were given.
+std::vector<std::string> further_arguments(const TuneRequest& own) {
+  const std::pair<const char*, std::string> options[] = {
+      {"--measured", own.measured},
+      {"--budget", own.budget},
+      {"--runs", own.most_runs > 0 ? std::to_string(own.most_runs) : ""},
+      {"--cache", own.worlds}};
+  std::vector<std::string> arguments;
+  for (const auto& [name, value] : options)
+    if (!value.empty()) arguments.insert(arguments.end(), {name, value});
+  return arguments;
+}
+
 bool refused(const PlannedTune& planned) {
   fmt::print(stderr, "{}", scenarios::render(planned.problems));
   for (const std::string& complaint : planned.complaints)
@@ -189,13 +224,10 @@ bool refused(const PlannedTune& planned) {
 }
 
 int exit_code(const Tuning& tuning) {
-  if (tuning.interrupted) return 130;
-  if (!tuning.recommendation.given)
-    return std::ranges::any_of(tuning.candidates, tuning::is_too_close) ? kInconclusive : kDifferent;
-  const bool undecided = std::ranges::any_of(tuning.recommendation.fresh.limits, [](const auto& limit) {
-    return limit.kind != tuning::LimitCheck::Kind::kMet;
-  });
-  return undecided || !tuning.recommendation.separated ? kInconclusive : kHeld;
+  if (tuning.interrupted) return kInterrupted;
+  if (tuning.decision.kind == tuning::Decision::Kind::kDecided) return kHeld;
+  const bool has_prospect = tuning.recommendation.given || std::ranges::any_of(tuning.candidates, tuning::is_too_close);
+  return tuning.decision.kind == tuning::Decision::Kind::kUndecided && has_prospect ? kInconclusive : kDifferent;
 }
 
 int exit_code(const Sizing& sizing) {
@@ -223,7 +255,7 @@ int size_scenario(const Request& request, const TuneRequest& own, const std::str
   const PlannedTune planned = tuning::plan_sizing(file, options);
   if (refused(planned)) return kUsageError;
   Sizing sizing = [&] {
-    TuneProgress progress(stderr, terminal(STDERR_FILENO, request));
+    TuneProgress progress(stderr, progress_style(request));
     return tuning::find_size(*planned.plan, options, progress);
   }();
   std::vector<std::string> settings = sizing.settings;
@@ -270,6 +302,8 @@ int tune_scenario(const Request& request, const TuneRequest& own) {
   options.backfill = own.backfill;
   options.seed = request.seeds.front();
   options.most_runs = own.most_runs;
+  options.until_decided = own.until_decided;
+  options.further_arguments = further_arguments(own);
   options.jobs = request.jobs == 0 ? processors() : request.jobs;
   options.worlds = own.worlds;
   if (!options.worlds.empty()) options.program = build_identity();
@@ -284,10 +318,10 @@ int tune_scenario(const Request& request, const TuneRequest& own) {
   const PlannedTune planned = plan_tune(file, options);
   if (refused(planned)) return kUsageError;
   tuning::TuneOutcome outcome = [&] {
-    TuneProgress progress(stderr, terminal(STDERR_FILENO, request));
+    TuneProgress progress(stderr, progress_style(request));
     return tuning::tune(*planned.plan, options, progress);
   }();
-  std::ranges::move(advice(file, outcome.tuning), std::back_inserter(outcome.tuning.notes));
+  add_lint_caveats(file, outcome.tuning);
   return publish_tuning(request, own, outcome.tuning, [&] {
     return barrier::is_barrier(planned.plan->base) ? reports::to_json(outcome.tuning)
                                                    : variants_json(*planned.plan, outcome, exit_code(outcome.tuning));
@@ -311,6 +345,7 @@ ExtraCommand tune_command() {
                      "--measured or --backfill; use --set to change the scenario";
             if (own->longest && (own->size || !own->objective.empty()))
               return "--longest maximises the parameter itself, so it takes no --objective or --size";
+            if (own->until_decided && own->size) return "--until-decided does not apply to --size; raise --budget";
             if (own->copies && !own->size) return "--copies needs --size";
             return request.shard_given && own->worlds.empty()
                        ? "--shard needs --cache DIR, a directory that all shards share"

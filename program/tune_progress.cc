@@ -3,8 +3,11 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "env/escape.h"
 #include "reports/ink.h"
+#include "scenarios/suite/pool.h"
 
 namespace wavetank::cli {
 namespace {
@@ -12,6 +15,8 @@ namespace {
 using tuning::TuneStep;
 
 constexpr Duration kLineInterval = 30_s;
+/// Some CI services end a job that has printed nothing for ten minutes.
+constexpr Duration kLongestSilence = 8_min;
 
 constexpr int kProgressCells = 20;
 
@@ -37,15 +42,28 @@ std::string progress_text(const TuneStep& step) {
   return text;
 }
 
-void TuneProgress::progress(const TuneStep& step) {
-  if (step.planned == 0 && !step.share) return;
-  const bool another = step.what != what_;
-  if (!live_ && !another && step.elapsed < next_) return;
+TuneProgress::TuneProgress(std::FILE* out, Style style)
+    : out_(out), style_(style), began_(scenarios::wall_clock()), next_(kLineInterval) {}
+
+bool TuneProgress::is_due(const TuneStep& step) {
+  if (style_ == Style::kLive) return true;
+  if (style_ == Style::kSparse) {
+    const Duration elapsed = scenarios::wall_clock() - began_;
+    if (elapsed < next_) return false;
+    next_ = std::min(4 * elapsed, elapsed + kLongestSilence);
+    return true;
+  }
+  if (step.what == what_ && step.elapsed < next_) return false;
   what_ = step.what;
   next_ = step.elapsed + kLineInterval;
-  fmt::print(out_, "{}{}{}", live_ ? "\r" : "", progress_text(step), live_ ? "\x1b[K" : "\n");
+  return true;
+}
+
+void TuneProgress::progress(const TuneStep& step) {
+  if ((step.planned == 0 && !step.share) || !is_due(step)) return;
+  shown_ = style_ == Style::kLive;
+  fmt::print(out_, "{}{}{}", shown_ ? "\r" : "", progress_text(step), shown_ ? "\x1b[K" : "\n");
   std::fflush(out_);
-  shown_ = live_;
 }
 
 void TuneProgress::advise(const std::string& sentence) {

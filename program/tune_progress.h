@@ -15,22 +15,28 @@ std::string progress_text(const tuning::TuneStep& step);
 /// Writes to `out`, which it does not own.
 class TuneProgress final : public tuning::TuneObserver {
  public:
-  /// `live`: `out` is a terminal; one line is then redrawn in place. Else a line tells of each step, and of how far it
-  /// is every half minute.
-  TuneProgress(std::FILE* out, bool live) : out_(out), live_(live) {}
+  enum class Style : uint8_t {
+    kLive,     ///< for a terminal: one line, which is redrawn in place
+    kSparse,   ///< a line after half a minute, two minutes and eight minutes, and then every eight minutes
+    kVerbose,  ///< a line for each step, and every half minute within it
+  };
+
+  TuneProgress(std::FILE* out, Style style);
   ~TuneProgress() override { clear(); }
 
   void progress(const tuning::TuneStep& step) override;
   void advise(const std::string& sentence) override;
 
  private:
+  bool is_due(const tuning::TuneStep& step);
   void clear();
 
   std::FILE* out_;
-  bool live_;
+  Style style_;
+  Time began_;
   bool shown_ = false;
   std::string what_;  ///< the step that was told last
-  Duration next_;     ///< since it began: when the next line is due
+  Duration next_;     ///< when the next line is due: since that step began, or if sparse, since the tuning did
 };
 
 }  // namespace wavetank::cli

@@ -28,33 +28,24 @@ constexpr size_t kSizingChartCells = 60;
 class SizingReport {
  public:
   SizingReport(const Sizing& sizing, const TerminalOptions& options)
-      : sizing_(sizing), ink_(options.color), columns_(options.width()) {}
+      : sizing_(sizing), ink_(options.color), verbose_(options.verbose), columns_(options.width()) {}
 
   std::string render() && {
     if (!sizing_.answer.empty()) {
       line(fmt::format("{}", fmt::join(sizing_.answer, " ")));
       text_ += "\n";
     }
-    text_ += wrapped(
-        ink_.strong(escape::terminal(sizing_.scenario)) +
-            escape::terminal(fmt::format(": the cheapest setup for {}, subject to {}",
-                                         tuning::rate_in_words(sizing_.rate), fmt::join(sizing_.limits, ", "))) +
-            "\n",
-        columns_);
-    line("Failures: " + sizing_.failure_model);
-    if (!sizing_.pause_model.empty()) line("GC pauses: " + sizing_.pause_model);
+    if (verbose_) heading();
     answer();
     setups();
-    chart();
-    headroom();
-    if (!sizing_.notes.empty()) section("Notes");
-    for (const std::string& note : sizing_.notes) line("  - " + note);
-    verbatim("Scenario settings", sizing_.engine_lines);
+    if (verbose_) details();
     verbatim(flink_title(sizing_.flink_version), sizing_.flink_lines);
-    verbatim(kSizingCommandsTitle, sizing_.commands);
+    if (verbose_) verbatim(kSizingCommandsTitle, sizing_.commands);
     text_ += fmt::format("\n{}, {}, ", counted(sizing_.setups_tried, "setup"), counted(sizing_.runs, "simulation"));
     if (sizing_.wall_time > Duration{}) text_ += fmt::format("{} wall time, ", for_people(sizing_.wall_time));
-    return text_ + fmt::format("seed {}\n", sizing_.seed);
+    text_ += fmt::format("seed {}", sizing_.seed);
+    if (!verbose_) text_ += fmt::format("; the bottleneck and {} (--verbose)", counted(sizing_.notes.size(), "caveat"));
+    return text_ + (sizing_.interrupted ? "\nInterrupted: the results are partial.\n" : "\n");
   }
 
  private:
@@ -70,13 +61,32 @@ class SizingReport {
     text_ += candidate_lines(rows, "  ", ink_);
   }
 
+  void heading() {
+    text_ += wrapped(
+        ink_.strong(escape::terminal(sizing_.scenario)) +
+            escape::terminal(fmt::format(": the cheapest setup for {}, subject to {}",
+                                         tuning::rate_in_words(sizing_.rate), fmt::join(sizing_.limits, ", "))) +
+            "\n",
+        columns_);
+    line("Failures: " + sizing_.failure_model);
+    if (!sizing_.pause_model.empty()) line("GC pauses: " + sizing_.pause_model);
+    text_ += "\n";
+  }
+
+  void details() {
+    chart();
+    headroom();
+    if (!sizing_.notes.empty()) section("Caveats");
+    for (const std::string& note : sizing_.notes) line("  - " + note);
+    verbatim("Scenario settings", sizing_.engine_lines);
+  }
+
   void answer() {
-    text_ +=
-        "\n" +
-        (sizing_.recommended ? ink_.strong("Recommendation")
-                             : ink_.bad(sizing_.search_complete ? "No setup meets the limits"
-                                                                : "No recommendation yet: the search was cut short")) +
-        "\n";
+    text_ += (sizing_.recommended
+                  ? ink_.strong("The cheapest setup that meets the limits")
+                  : ink_.bad(sizing_.search_complete ? "No setup meets the limits"
+                                                     : "No setup meets the limits yet: the search was cut short")) +
+             "\n";
     if (const std::optional<uint64_t> place = sizing_.recommended ? sizing_.recommended : sizing_.closest) {
       const SizedSetup& setup = sizing_.setups[*place];
       line((sizing_.recommended ? "  " : "  Closest: ") + setup_words(setup));
@@ -146,6 +156,7 @@ class SizingReport {
 
   const Sizing& sizing_;
   Ink ink_;
+  bool verbose_;
   size_t columns_;
   std::string text_;
 };

@@ -1,4 +1,4 @@
-// A tuning on a terminal: table, recommendation, sensitivity, and the lines to paste.
+// The full report of a tuning on a terminal: table, remarks, sensitivity, and the lines to paste.
 #include "reports/tune_terminal.h"
 
 #include <fmt/format.h>
@@ -10,9 +10,11 @@
 
 #include "env/escape.h"
 #include "reports/ink.h"
+#include "reports/tune_summary.h"
 #include "reports/tune_text.h"
 #include "reports/words.h"
 #include "reports/wrapped.h"
+#include "tuning/result/final_figures.h"
 
 namespace wavetank::reports {
 namespace {
@@ -115,7 +117,8 @@ class TuningReport {
     heading();
     confirmation();
     if (!recommendation_.given) {
-      text_ += "\n" + ink_.bad("No recommendation") + "\n";
+      text_ += "\n" + ink_.bad("No setting is recommended") + "\n";
+      sentences(tuning_.decision.reasons);
       sentences(recommendation_.words);
     }
     table();
@@ -123,13 +126,12 @@ class TuningReport {
     calibration();
     sensitivity();
     if (verbose_) closed_forms();
-    if (!tuning_.notes.empty()) section("Notes");
+    if (!tuning_.notes.empty()) section("Caveats");
     sentences(tuning_.notes);
     for (const auto& [title, lines] : configuration_lines(tuning_)) lines_to_paste(title, lines);
     for (const auto& [title, lines] : repeat_commands(tuning_)) lines_to_paste(title, lines);
-    text_ += fmt::format("\n{}, ", counted(tuning_.runs, "simulation"));
-    if (tuning_.wall_time > Duration{}) text_ += fmt::format("{} wall time, ", for_people(tuning_.wall_time));
-    text_ += fmt::format("seed {}\n", tuning_.seed);
+    text_ += "\n" + next_command_text(tuning_.decision, columns_) + simulations_text(tuning_) + "\n";
+    if (has_decision(tuning_)) text_ += tuning_verdict_line(tuning_, ink_);
     return std::move(text_);
   }
 
@@ -141,8 +143,9 @@ class TuningReport {
   }
 
   void heading() {
-    std::string goal = tuning_.longest && !tuning_.parameters.empty() ? ": maximise " + tuning_.parameters.front().key
-                                                                      : ": minimise " + tuning_.objective;
+    std::string goal = tuning_.longest && !tuning_.parameters.empty()
+                           ? ": maximise " + key_for_user(tuning_.parameters.front())
+                           : ": minimise " + tuning_.objective;
     if (!tuning_.limits.empty()) goal += fmt::format(", subject to {}", fmt::join(tuning_.limits, ", "));
     line(ink_.strong(escape::terminal(tuning_.scenario)) + escape::terminal(goal));
     line("Failures: " + escape::terminal(tuning_.failure_model));
@@ -151,7 +154,7 @@ class TuningReport {
 
   void confirmation() {
     const std::vector<std::vector<std::string>> rows = confirmation_table(tuning_);
-    if (!rows.empty()) section("Confirmed by plain runs");
+    if (!rows.empty()) section(kConfirmationTitle);
     for (const std::vector<std::string>& row : rows) {
       const std::string text =
           fmt::format("  {}{}{}", padded(row[0], 31), row.size() > 2 ? padded(row[1], 12) : "", row.back());
@@ -167,7 +170,7 @@ class TuningReport {
       for (const std::string_view name : kOptionalColumns)
         if (table.width() > columns_) table.remove(name);
     }
-    section("Candidates, with the seeds of the search");
+    section(has_decision(tuning_) ? "Candidates" : "Candidates, with the seeds of the search");
     text_ += table.text(ink_);
     static constexpr std::pair<std::string_view, std::string_view> kMarks[] = {
         {"→", "recommended"}, {"≈", "about as good"}, {"?", "limit undecided"}, {"✗", "rejected"}};
@@ -181,8 +184,10 @@ class TuningReport {
   }
 
   void answer() {
-    section("Recommendation");
-    sentences(recommendation_.words);
+    section("Why");
+    sentences(tuning_.decision.reasons);
+    for (const std::string& remark : recommendation_.words)
+      if (std::ranges::count(tuning_.decision.reasons, remark) == 0) sentences({remark});
     if (!measured_again(tuning_).empty())
       sentences({verbose_ ? measured_again(tuning_) : "This figure includes a second measurement with new seeds."});
     if (const std::string apart = separation(tuning_); !apart.empty() && (verbose_ || !recommendation_.separated))
@@ -268,7 +273,9 @@ std::string candidate_lines(const std::vector<std::vector<std::string>>& rows, c
 }
 
 std::string render_tuning(const Tuning& tuning, const TerminalOptions& options) {
-  return TuningReport(tuning, options).render();
+  const Tuning shown = with_final_figures(tuning);
+  if (options.verbose || !has_decision(shown)) return TuningReport(shown, options).render();
+  return tuning_summary(shown, options);
 }
 
 }  // namespace wavetank::reports

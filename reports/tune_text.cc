@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <charconv>
 
+#include "env/counted.h"
 #include "scenarios/result.h"
 
 namespace wavetank::reports {
@@ -130,11 +131,13 @@ std::string sensitivity_case(const SensitivityRow& row) {
 
 std::vector<std::vector<std::string>> confirmation_table(const Tuning& tuning) {
   if (!was_measured_again(tuning) || !tuning.current) return {};
-  static constexpr std::pair<const char*, const char*> kRows[] = {
-      {"longest output gap", "output_gap"},      {"mean recovery", "recovery_time.mean"},
-      {"longest recovery", "recovery_time.max"}, {"mean restore", "recovery.restore"},
-      {"fault-free latency p99", "latency.p99"}, {"checkpoint overhead", "overhead"},
-      {"capacity lost", "capacity_lost"}};
+  static constexpr std::pair<const char*, const char*> kRows[] = {{"output gap", "output_gap"},
+                                                                  {"recovery mean", "recovery_time.mean"},
+                                                                  {"recovery max", "recovery_time.max"},
+                                                                  {"restore mean", "recovery.restore"},
+                                                                  {"fault-free latency p99", "latency.p99"},
+                                                                  {"checkpoint overhead", "overhead"},
+                                                                  {"capacity lost", "capacity_lost"}};
   const Candidate& fresh = tuning.recommendation.fresh;
   std::vector<std::vector<std::string>> rows{{"figure", "current", "recommended"}};
   for (const auto& [label, metric] : kRows)
@@ -165,10 +168,12 @@ std::vector<PastedLines> repeat_commands(const Tuning& tuning) {
       if (!commands->empty()) worst.lines.push_back(commands->front());
     if (!worst.lines.empty()) all.push_back(std::move(worst));
   };
-  if (!tuning.recommendation.fresh.current) add("recommendation", tuning.recommendation.fresh);
+  if (!tuning.recommendation.fresh.current) add("recommended setting", tuning.recommendation.fresh);
   if (tuning.current) add("current setting", *tuning.current);
   return all;
 }
+
+bool has_decision(const Tuning& tuning) { return tuning.decision.kind != tuning::Decision::Kind::kNotStated; }
 
 bool was_measured_again(const Tuning& tuning) {
   const Candidate& fresh = tuning.recommendation.fresh;
@@ -211,6 +216,26 @@ LimitWord limit_word(const LimitCheck& limit) {
       break;
   }
   return {"? undecided", "doubt"};
+}
+
+LimitWord verdict_word(const Tuning& tuning) {
+  if (tuning.interrupted) return {"interrupted", "doubt"};
+  switch (tuning.decision.kind) {
+    case tuning::Decision::Kind::kDecided:
+      return {"decided", "good"};
+    case tuning::Decision::Kind::kNoneFound:
+    case tuning::Decision::Kind::kImpossible:
+      return {"not met", "bad"};
+    case tuning::Decision::Kind::kNotStated:
+    case tuning::Decision::Kind::kUndecided:
+      break;
+  }
+  return {"undecided", "doubt"};
+}
+
+std::string simulations_text(const Tuning& tuning) {
+  const std::string time = tuning.wall_time > Duration{} ? for_people(tuning.wall_time) + " wall time, " : "";
+  return fmt::format("{}, {}seed {}", counted(tuning.runs, "simulation"), time, tuning.seed);
 }
 
 }  // namespace wavetank::reports

@@ -30,7 +30,8 @@ std::string flink_title(const std::string& version);
 /// "state size × 2".
 std::string sensitivity_case(const tuning::SensitivityRow& row);
 
-/// The recommendation and the current setting as their confirmation measured them, header first; empty without one.
+constexpr const char* kConfirmationTitle = "The current and the recommended setting";
+/// The final figures of both, header first; empty without a confirmation.
 std::vector<std::vector<std::string>> confirmation_table(const tuning::Tuning& tuning);
 
 struct PastedLines {
@@ -42,6 +43,8 @@ std::vector<PastedLines> configuration_lines(const tuning::Tuning& tuning);
 /// The commands that repeat the worst runs of the recommendation and of the current setting.
 std::vector<PastedLines> repeat_commands(const tuning::Tuning& tuning);
 
+/// False for the files of releases that stated none.
+bool has_decision(const tuning::Tuning& tuning);
 /// Whether the recommended candidate was measured again after the search: there are two sets of figures of it then.
 bool was_measured_again(const tuning::Tuning& tuning);
 /// "Confirmed with new seeds on 32 failures. …". This and the next are "" except for files of earlier releases.
@@ -58,5 +61,10 @@ struct LimitWord {
   std::string_view tone;  ///< "good", "bad" or "doubt"
 };
 LimitWord limit_word(const tuning::LimitCheck& limit);
+/// The same for the whole tuning: "decided", "undecided", "not met" or "interrupted".
+LimitWord verdict_word(const tuning::Tuning& tuning);
+
+/// "20 simulations, 61.2 s wall time, seed 1".
+std::string simulations_text(const tuning::Tuning& tuning);
 
 }  // namespace wavetank::reports

@@ -15,8 +15,6 @@
 namespace wavetank::tuning {
 namespace {
 
-/// Fewer failures leave out the end of the checkpoint cycle, where they cost most.
-constexpr uint64_t kFailuresForLimit = 9;
 constexpr size_t kRunsForLatencyLimit = 12;
 
 /// The 97.5th percentile of Student's distribution; beyond the table, within 0.01.
@@ -94,6 +92,23 @@ double spread_of_margin(const Limit& limit, const MetricInputs& inputs, double m
 
 bool rules_out(const LimitCheck& check) { return check.kind == LimitCheck::Kind::kBroken || check.too_close; }
 
+double limit_spread(const Limit& limit, const Sample& sample) {
+  // A quantile is decided by its order statistics.
+  return limit.quantile_bound() ? 0 : spread_of_margin(limit, sample.figures, limit.margin(sample.values()));
+}
+
+bool limits_worst_run(const Limit& limit) {
+  const std::optional<size_t> metric = limit.smaller().metric();
+  return metric && limit.larger().constant() && metric_kinds()[*metric].worst_run;
+}
+
+bool is_clear_miss(const Limit& limit, const Sample& sample) {
+  if (check_limit(limit, sample).kind != LimitCheck::Kind::kBroken) return false;
+  return limits_worst_run(limit) ||
+         (sample.failures.size() >= kFirstFailures &&
+          std::ranges::all_of(margins_of_runs(limit, sample.figures), [](double margin) { return margin <= 0; }));
+}
+
 size_t fault_free_runs_needed(const Limit& limit, const Sample& sample) {
   const bool on_latency = (limit.needs() & (kNeedsOutput | kNeedsFailures)) == kNeedsOutput;
   return on_latency && longest_window(sample.scenario()) > 0_s ? kRunsForLatencyLimit : 0;
@@ -114,9 +129,7 @@ LimitCheck check_limit(const Limit& limit, const Sample& sample) {
   check.reason = in_words(check.unit, *check.value);
   check.kind = margin > 0 ? LimitCheck::Kind::kMet : LimitCheck::Kind::kBroken;
   if (margin <= 0) return check;
-  // A quantile is decided by its order statistics.
-  if (const double spread = limit.quantile_bound() ? 0 : spread_of_margin(limit, sample.figures, margin);
-      margin <= spread) {
+  if (const double spread = limit_spread(limit, sample); margin <= spread) {
     check.kind = LimitCheck::Kind::kUndecided;
     check.too_close = true;
     check.reason += fmt::format("; its margin of {} is within the runs' spread of {}", in_words(check.unit, margin),
@@ -150,6 +163,25 @@ bool is_eligible(const TunePlan& plan, const Sample& sample) {
   const auto violated = [&](const Limit& limit) { return rules_out(check_limit(limit, sample)); };
   return !sample.failures.empty() && obstacle_under(plan, sample).empty() &&
          std::ranges::none_of(plan.limits, violated);
+}
+
+Trial trial_of(const TunePlan& plan, const Sample& sample) {
+  if (sample.overloaded()) return {.state = Trial::State::kOverloaded};
+  if (!sample.subject || !obstacle_under(plan, sample).empty()) return {.state = Trial::State::kMisses};
+  if (sample.failures.empty()) return {};
+  Trial trial{.state = is_eligible(plan, sample) ? Trial::State::kMeets : Trial::State::kMisses, .usage = 0};
+  const Values values = sample.values();
+  for (const Limit& limit : plan.limits) {
+    const double allowed = std::abs((limit.smaller().constant() ? limit.smaller() : limit.larger()).evaluate(values));
+    const double usage = 1 - limit.margin(values) / allowed;
+    if (std::isnan(usage) || usage <= trial.usage) continue;
+    const bool on_time = limit.smaller().unit() == Unit::kSeconds;
+    const bool includes_failure = on_time && (limit.needs() & kNeedsFailures) != 0;
+    trial.usage = usage;
+    trial.fixed_usage = includes_failure ? sample.value("downtime") / allowed : 0;
+    trial.needs_longer = !on_time && (limit.needs() & kNeedsCheckpoints) != 0;
+  }
+  return trial;
 }
 
 Candidate assess(const TunePlan& plan, Candidate candidate, const Sample& sample) {

@@ -1,10 +1,16 @@
 // Assessment: a sample's metrics with their confidence intervals, and its verdict under each limit.
 #pragma once
 
+#include "tuning/bisection.h"
 #include "tuning/measure/sample.h"
 #include "tuning/tune.h"
 
 namespace wavetank::tuning {
+
+/// Fewer failures leave out the end of the checkpoint cycle, where they cost most.
+constexpr size_t kFailuresForLimit = 9;
+/// The worst phase of the cycle, its middle and an early one.
+constexpr size_t kFirstFailures = 3;
 
 /// Latency depends on the offset between window ends and commits, of which a run shows only one.
 size_t fault_free_runs_needed(const Limit& limit, const Sample& sample);
@@ -13,11 +19,21 @@ size_t fault_free_runs_needed(const Limit& limit, const Sample& sample);
 LimitCheck check_limit(const Limit& limit, const Sample& sample);
 /// Whether the limit is violated, or too close to tell.
 bool rules_out(const LimitCheck& check);
+/// By how much further runs may move the limit's figure.
+double limit_spread(const Limit& limit, const Sample& sample);
+/// Whether the limit bounds the worst run, so that one run can violate it permanently.
+bool limits_worst_run(const Limit& limit);
+/// Whether the limit is violated and further runs will not change that: it bounds the worst run, or each of the first
+/// failures violates it.
+bool is_clear_miss(const Limit& limit, const Sample& sample);
 
 /// Why the sample must not be recommended whatever the limits are, as a phrase; "" if it may.
 std::string obstacle_under(const TunePlan& plan, const Sample& sample);
 /// Whether it has runs with a failure, no obstacle and no limit that rules it out.
 bool is_eligible(const TunePlan& plan, const Sample& sample);
+
+/// The sample as the bisection sees it, without its position.
+Trial trial_of(const TunePlan& plan, const Sample& sample);
 
 /// `candidate` with the sample's figures, fate and commands.
 Candidate assess(const TunePlan& plan, Candidate candidate, const Sample& sample);

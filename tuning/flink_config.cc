@@ -9,6 +9,7 @@
 #include "engine/job/plan.h"
 #include "env/escape.h"
 #include "systems/barrier/spec.h"
+#include "systems/barrier/text/lints.h"
 #include "systems/keys/real_keys.h"
 #include "tuning/safety.h"
 #include "wavetank/option.h"
@@ -51,10 +52,11 @@ std::string unavailable_strategy(const engine::RestartConfig& restart, FlinkVers
 
 class FlinkLines {
  public:
-  FlinkLines(const scenarios::Scenario& scenario, const ObservedTimes& observed)
+  FlinkLines(const scenarios::Scenario& scenario, const ObservedTimes& observed, FlinkComments comments)
       : scenario_(scenario),
         engine_(pipeline::engine_of(scenario)),
         observed_(observed),
+        all_comments_(comments == FlinkComments::kAll),
         version_(flink_version_of(scenario)) {}
 
   void add(const std::string& setting) {
@@ -75,7 +77,7 @@ class FlinkLines {
     add_transaction_timeout(ensure_checkpoint_timeout());
     if (observed_.mean_downtime > 0_s) {
       const Duration restart = (observed_.mean_downtime + 1_s - 1_ns) / 1_s * 1_s;
-      comment("Kubernetes operator autoscaler: job.autoscaler.restart.time: " + format_option(restart));
+      aside("Kubernetes operator autoscaler: job.autoscaler.restart.time: " + format_option(restart));
     }
     lines_.insert(lines_.end(), comments_.begin(), comments_.end());
     return std::move(lines_);
@@ -87,6 +89,10 @@ class FlinkLines {
     if (std::ranges::count(lines, line) == 0) lines.push_back(std::move(line));
   }
   void comment(const std::string& text) { append_once(comments_, "# " + text); }
+  /// A comment that explains, but asks for nothing.
+  void aside(const std::string& text) {
+    if (all_comments_) comment(text);
+  }
   void set(std::string_view key, const std::string& value) { append_once(lines_, fmt::format("{}: {}", key, value)); }
   void set_duration(std::string_view key, Duration time) {
     set(key, flink_duration(time));
@@ -97,7 +103,7 @@ class FlinkLines {
     if (std::ranges::count(pipeline::pipeline_of(scenario_).flink_set_in_job, key) != 0)
       comment(fmt::format("This job sets its own value: change {} or the submit options too.", call));
     else
-      comment(fmt::format("{} in the job's code overrides the configuration.", call));
+      aside(fmt::format("{} in the job's code overrides the configuration.", call));
   }
   void set_checkpoint_time(std::string_view key, Duration time, std::string_view call) {
     set_duration(key, std::max(time, kFlinkShortestCheckpoint));
@@ -312,6 +318,7 @@ class FlinkLines {
   }
 
   void add_transaction_timeout(Duration checkpoint_timeout) {
+    if (!all_comments_ && !barrier::has_transactional_sink(pipeline::job_of(scenario_))) return;
     engine::EngineConfig real = engine_;
     real.checkpoint.timeout = checkpoint_timeout;
     const Duration required =
@@ -319,8 +326,8 @@ class FlinkLines {
     comment(fmt::format("Exactly-once Kafka sink: set transaction.timeout.ms to at least {} ({}).", required / 1_ms,
                         format_option(required)));
     if (observed_.longest_downtime > 0_s)
-      comment(fmt::format("  Transactions then survive the longest simulated downtime, {}.",
-                          for_people(observed_.longest_downtime)));
+      aside(fmt::format("  Transactions then survive the longest simulated downtime, {}.",
+                        for_people(observed_.longest_downtime)));
     if (required > kBrokerTransactionLimit)
       comment(fmt::format("Kafka brokers: raise transaction.max.timeout.ms to {} (default: 15min).", required / 1_ms));
   }
@@ -328,6 +335,7 @@ class FlinkLines {
   const scenarios::Scenario& scenario_;
   const engine::EngineConfig& engine_;
   ObservedTimes observed_;
+  bool all_comments_;
   FlinkVersion version_;
   bool timeout_chosen_ = false;
   Duration transaction_timeout_;  // the chosen one, if any
@@ -352,8 +360,8 @@ std::string refused_by_flink(const TunePlan& plan, const scenarios::Scenario& sc
 }
 
 std::vector<std::string> flink_lines(const std::vector<std::string>& choice, const scenarios::Scenario& scenario,
-                                     const ObservedTimes& observed) {
-  FlinkLines lines(scenario, observed);
+                                     const ObservedTimes& observed, FlinkComments comments) {
+  FlinkLines lines(scenario, observed, comments);
   for (const std::string& setting : choice) lines.add(setting);
   return std::move(lines).finish();
 }

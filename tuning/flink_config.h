@@ -19,10 +19,15 @@ struct ObservedTimes {
   Duration mean_downtime;  ///< 0: no failure was simulated
 };
 
+enum class FlinkComments : uint8_t {
+  kAll,
+  kRequired,  ///< only those that ask for a further change, without which the setting is ineffective or unsafe
+};
+
 /// YAML lines for Flink's configuration file that apply `choice` ("KEY=VALUE" each), which `scenario` already
 /// contains. Whatever is not a Flink key is a comment: settings without a key, Kafka properties, and cautions.
 std::vector<std::string> flink_lines(const std::vector<std::string>& choice, const scenarios::Scenario& scenario,
-                                     const ObservedTimes& observed);
+                                     const ObservedTimes& observed, FlinkComments comments = FlinkComments::kAll);
 
 /// `choice` and those of the user's `--set` options that have a Flink key: the figures rest on both.
 std::vector<std::string> with_flink_overrides(std::vector<std::string> choice,

@@ -17,6 +17,8 @@ constexpr Duration kWatchdog = 300_s;
 /// For worlds that were begun within the budget.
 constexpr Duration kGrace = 10_s;
 
+bool has_deadline(const TuneOptions& options) { return options.most_runs == 0 && !options.until_decided; }
+
 }  // namespace
 
 struct Laboratory::Batch {
@@ -37,6 +39,7 @@ Laboratory::Laboratory(const TuneOptions& options, TuneObserver& observer)
 
 bool Laboratory::may_start(double within) {
   if (interrupted()) return false;
+  if (options_.until_decided) return true;
   const bool left = options_.most_runs > 0
                         ? static_cast<double>(runs_) < within * static_cast<double>(options_.most_runs)
                         : static_cast<double>(elapsed().ns) < within * static_cast<double>(options_.budget.ns);
@@ -44,9 +47,15 @@ bool Laboratory::may_start(double within) {
   return left;
 }
 
+bool Laboratory::may_finish(uint64_t runs) const {
+  if (!has_deadline(options_)) return options_.until_decided || runs_ + runs <= options_.most_runs;
+  const Duration each = busy_ / static_cast<int64_t>(std::max<uint64_t>(runs_, 1));
+  return elapsed() + each * static_cast<int64_t>(runs / std::max(options_.jobs, 1u)) <= options_.budget;
+}
+
 /// What still runs has had its time: who asked for an answer by then gets what there is.
 bool Laboratory::over() {
-  const bool over = options_.most_runs == 0 && elapsed() > options_.budget + kGrace;
+  const bool over = has_deadline(options_) && elapsed() > options_.budget + kGrace;
   spent_ |= over;
   return over;
 }
@@ -68,6 +77,7 @@ bool Laboratory::take(Batch& batch, size_t number) {
 void Laboratory::finish(Batch& batch, size_t number, const scenarios::ChildEnding& ending) {
   batch.experiments[number].observe(ending);
   ++batch.finished;
+  busy_ = busy_ + ending.wall_time;
 }
 
 bool Laboratory::run(std::string_view what, std::vector<Experiment> experiments, double within) {
@@ -82,7 +92,7 @@ bool Laboratory::run(std::string_view what, std::vector<Experiment> experiments,
   const Time began = scenarios::wall_clock();
   const auto tell = [&] {
     std::optional<Duration> most;
-    if (options_.most_runs == 0) most = std::max(options_.budget - elapsed(), 0_s);
+    if (has_deadline(options_)) most = std::max(options_.budget - elapsed(), 0_s);
     observer_.progress({what, batch.finished, planned, scenarios::wall_clock() - began, most});
   };
   tell();

@@ -27,8 +27,11 @@ class Laboratory {
   Laboratory(const TuneOptions& options, TuneObserver& observer);
 
   /// Simulates them in order; false when the budget, or an interruption, left some undone. `within` is the share of the
-  /// budget that may then be spent.
+  /// budget that may then be spent. With `--until-decided`, only an interruption does.
   bool run(std::string_view what, std::vector<Experiment> experiments, double within = 1);
+
+  /// Whether so many further runs will probably end within the budget, at the pace of the finished ones.
+  bool may_finish(uint64_t runs) const;
 
   uint64_t runs() const { return runs_; }
   bool interrupted() const { return options_.stop && *options_.stop; }
@@ -51,6 +54,7 @@ class Laboratory {
   std::optional<KeptWorlds> kept_;
   Time began_;
   uint64_t runs_ = 0;
+  Duration busy_;  // the wall time of all finished runs, added up
   bool spent_ = false;
 };
 

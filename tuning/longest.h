@@ -1,26 +1,25 @@
 // The question of `tune --longest`: the intervals to try, and the limits that they must meet.
 #pragma once
 
-#include <optional>
-#include <span>
 #include <string>
+#include <string_view>
 #include <vector>
 
-#include "scenarios/scenario.h"
+#include "tuning/tune.h"
 
 namespace wavetank::tuning {
 
-/// The usual checkpoint, commit or trigger intervals and the current one, as `--param` takes them; "" if the system has
-/// no such interval.
+/// The key of the system's checkpoint, commit or trigger interval; "" if it has no such interval.
+std::string_view interval_key(const scenarios::Scenario& scenario);
+/// Whether that interval is the plan's only parameter.
+bool tunes_interval(const TunePlan& plan);
+
+/// The usual intervals that the scenario allows and its current one, in ascending order.
+std::vector<Duration> usual_ladder(const scenarios::Scenario& scenario);
+/// The same as `--param` takes them; "" if the system has no such interval.
 std::string interval_ladder(const scenarios::Scenario& scenario);
 
 /// The limits on times in the scenario's `expect`, as `--subject-to` takes them.
 std::vector<std::string> expected_limits(const scenarios::Scenario& scenario);
-
-enum class Trial : uint8_t { kOpen, kMeets, kMisses };
-
-/// The place of the next value to simulate, among values in ascending order; nothing once the longest one that meets
-/// the limits is known. The search begins at `start`, and assumes that a value above one that misses them misses too.
-std::optional<size_t> next_longest_trial(std::span<const Trial> trials, size_t start);
 
 }  // namespace wavetank::tuning

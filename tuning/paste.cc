@@ -2,6 +2,7 @@
 #include "tuning/paste.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <cctype>
@@ -27,6 +28,30 @@ std::string yaml_value(const std::string& value) {
 std::pair<std::string, std::string> key_and_value(const std::string& setting) {
   const size_t equals = setting.find('=');
   return {setting.substr(0, equals), setting.substr(equals + 1)};
+}
+
+/// The real system's lines for `choice` and for those of `further` that have one, then the comments on them.
+std::vector<std::string> configuration_of(const systems::ScenarioSettings& settings,
+                                          const std::vector<std::string>& choice,
+                                          const std::vector<std::string>& further) {
+  scenarios::Remedy real;
+  std::vector<std::string> comments;
+  for (const std::string& setting : choice) {
+    const auto [key, value] = key_and_value(setting);
+    settings.set(real, key, value);
+    if (settings.real_name(key).empty())
+      comments.push_back(fmt::format("# {} is not set in the configuration.", setting));
+  }
+  for (const std::string& setting : further) {
+    const auto [key, value] = key_and_value(setting);
+    settings.set(real, key, value);
+  }
+  for (const auto& [key, caution] : systems::traits_of(settings.scenario()).cautions)
+    for (const std::string& setting : real.settings)
+      if (setting.starts_with(key) && std::ranges::count(comments, caution) == 0) comments.emplace_back(caution);
+  std::vector<std::string> lines = std::move(real.configuration);
+  lines.insert(lines.end(), comments.begin(), comments.end());
+  return lines;
 }
 
 }  // namespace
@@ -74,27 +99,56 @@ std::vector<std::string> real_lines(const std::vector<std::string>& choice, cons
   const systems::ScenarioSettings settings(scenario);
   const keys::KeyTable* const table = keys::table_of(settings.system());
   if (table == nullptr) return {};
-  scenarios::Remedy real;
-  std::vector<std::string> comments;
-  for (const std::string& setting : choice) {
-    const auto [key, value] = key_and_value(setting);
-    settings.set(real, key, value);
-    if (settings.real_name(key).empty())
-      comments.push_back(fmt::format("# {} is not set in the configuration.", setting));
-  }
   const scenarios::Scenario unchanged(scenario.system.kind());
   const systems::ScenarioSettings defaults(unchanged);
+  std::vector<std::string> changed;
   for (const keys::RealKey& key : table->keys)
     if (const std::string value = settings.text(key.ours);
         value != defaults.text(key.ours) && scenarios::why_ignored(scenario, key.ours).empty())
-      settings.set(real, key.ours, value);
-  for (const auto& [key, caution] : systems::traits_of(scenario).cautions)
-    for (const std::string& setting : real.settings)
-      if (setting.starts_with(key) && std::ranges::count(comments, caution) == 0) comments.emplace_back(caution);
-  std::vector<std::string> lines{fmt::format("{} configuration:", table->title)};
-  lines.insert(lines.end(), real.configuration.begin(), real.configuration.end());
-  lines.insert(lines.end(), comments.begin(), comments.end());
+      changed.push_back(fmt::format("{}={}", key.ours, value));
+  std::vector<std::string> lines = configuration_of(settings, choice, changed);
+  lines.insert(lines.begin(), fmt::format("{} configuration:", table->title));
   return lines;
+}
+
+std::string real_key_of(const scenarios::Scenario& scenario, std::string_view key) {
+  return systems::ScenarioSettings(scenario).real_name(key);
+}
+
+std::string user_setting(const TunePlan& plan, const Candidate& candidate) {
+  const keys::RealContext context{systems::ScenarioSettings(plan.base).model().version};
+  std::vector<std::string> parts;
+  for (size_t index = 0; index < plan.parameters.size(); ++index) {
+    const Parameter& parameter = plan.parameters[index].parameter;
+    const std::string& value = candidate.values[index];
+    const std::optional<keys::RealSetting> real =
+        keys::to_real(plan.base.system.kind().name, parameter.key, value, context);
+    parts.push_back(real && !parameter.user_key.empty() ? real->line : fmt::format("{}: {}", parameter.key, value));
+  }
+  return fmt::format("{}", fmt::join(parts, ", "));
+}
+
+LinesToPaste lines_to_paste(const TunePlan& plan, const Tuning& tuning, const Sample& sample) {
+  const systems::ScenarioSettings settings(sample.scenario());
+  const Recommendation& recommendation = tuning.recommendation;
+  const keys::KeyTable* const table = keys::table_of(settings.system());
+  const auto has_real_key = [](const ParameterRange& range) { return !range.parameter.user_key.empty(); };
+  if (table == nullptr || (!settings.model().is_product && std::ranges::none_of(plan.parameters, has_real_key)))
+    return {"the scenario", recommendation.engine_lines};
+  const std::string destination = fmt::format("the {} configuration", table->title);
+  if (barrier::is_barrier(plan.base))
+    return {fmt::format("{} (version {})", destination, recommendation.flink_version),
+            flink_lines(with_flink_overrides(recommendation.choice, tuning.settings), sample.scenario(),
+                        observed_times(sample), FlinkComments::kRequired)};
+  std::vector<std::string> overrides;
+  for (const std::string& setting : tuning.settings) {
+    const std::string given = key_and_value(setting).first;
+    const keys::RealKey* const real = keys::find_real(settings.system(), given);
+    const std::string key(real != nullptr ? real->ours : std::string_view(given));
+    if (!settings.text(key).empty() && scenarios::why_ignored(sample.scenario(), key).empty())
+      overrides.push_back(fmt::format("{}={}", key, settings.text(key)));
+  }
+  return {destination, configuration_of(settings, recommendation.choice, overrides)};
 }
 
 }  // namespace wavetank::tuning

@@ -21,4 +21,17 @@ ObservedTimes observed_times(const Sample& sample);
 /// already contains, and for every other key that differs from its default. Empty if the system has no real keys.
 std::vector<std::string> real_lines(const std::vector<std::string>& choice, const scenarios::Scenario& scenario);
 
+/// The key of the real system that `scenario` models; "" if it models none, or if that has no such key.
+std::string real_key_of(const scenarios::Scenario& scenario, std::string_view key);
+/// The candidate's values in the user's own keys: "execution.checkpointing.interval: 30s".
+std::string user_setting(const TunePlan& plan, const Candidate& candidate);
+
+struct LinesToPaste {
+  std::string destination;  ///< "the Flink configuration"
+  std::vector<std::string> lines;
+};
+/// Only what the recommendation changes, for the user's own file: the real system's configuration, or the scenario if
+/// it models no product. `sample` is that of the recommendation.
+LinesToPaste lines_to_paste(const TunePlan& plan, const Tuning& tuning, const Sample& sample);
+
 }  // namespace wavetank::tuning

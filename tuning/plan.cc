@@ -16,6 +16,7 @@
 #include "tuning/flink_config.h"
 #include "tuning/longest.h"
 #include "tuning/measure/job.h"
+#include "tuning/paste.h"
 #include "tuning/pauses.h"
 #include "tuning/safety.h"
 #include "tuning/sizing/setup_settings.h"
@@ -202,11 +203,13 @@ Result<ParameterRange> read_parameter(const std::string& text, std::string_view 
   const keys::RealKey* const real = range ? keys::find_real(system, range->parameter.key) : nullptr;
   if (real == nullptr || real->ours.find('*') != std::string_view::npos) return range;
   for (std::string& value : range->values) {
-    const Result<std::string> ours = keys::to_ours(*real, value);
-    if (!ours) return tl::unexpected(ours.error());
-    value = *ours;
+    const Result<std::string> converted = keys::to_ours(*real, value);
+    if (!converted) return tl::unexpected(converted.error());
+    value = *converted;
   }
-  return parse_parameter(fmt::format("{}={}", real->ours, fmt::join(range->values, ",")));
+  Result<ParameterRange> ours = parse_parameter(fmt::format("{}={}", real->ours, fmt::join(range->values, ",")));
+  if (ours) ours->parameter.user_key = range->parameter.key;
+  return ours;
 }
 
 /// Reads the parameters, the objective and the limits.
@@ -218,6 +221,8 @@ void read_question(const TuneOptions& options, TunePlan& plan, std::vector<std::
     else
       complaints.push_back("--param: " + range.error().message);
   }
+  for (ParameterRange& range : plan.parameters)
+    if (range.parameter.user_key.empty()) range.parameter.user_key = real_key_of(plan.base, range.parameter.key);
   if (options.parameters.empty() && plan.parameters.empty())
     complaints.push_back(fmt::format("the system {} has no default parameters; name one with --param KEY=A,B",
                                      plan.base.system.kind().name));

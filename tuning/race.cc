@@ -7,7 +7,8 @@
 #include <cmath>
 
 #include "tuning/assessment.h"
-#include "tuning/longest.h"
+#include "tuning/evidence.h"
+#include "tuning/limit_floor.h"
 #include "tuning/measure/job.h"
 #include "tuning/paste.h"
 
@@ -25,50 +26,26 @@ constexpr double kCheapShare = 0.2;
 constexpr double kFirstRoundShare = 0.5;
 /// A walk along a parameter ends at a value that is this far behind the leader.
 constexpr double kWalkMargin = 0.1;
-/// PlainRun::work for each second of `--budget`. A slow core does nearly twice as much.
-constexpr double kWorkPerSecond = 180e3;
+/// Further settings get more runs if their first recovery takes less than this share of the winner's.
+constexpr double kPromisingShare = 0.9;
 /// Beyond every seed of the rounds.
 constexpr uint64_t kConfirmationSeeds = 100;
-
-size_t fault_free_runs_for(size_t failures) { return std::min<size_t>((failures + 1) / 2, 9); }
-
-/// The cheapest run is one that did not have to be repeated with more input.
-double work_of_next(const Sample::Runs& runs, double otherwise) {
-  if (runs.empty()) return otherwise;
-  return static_cast<double>(std::ranges::min(runs, {}, &PlainRun::work)->work);
-}
+/// With so many paired failures, the confirmation overrules the search even if their difference is within its noise.
+constexpr size_t kFailuresToOverrule = 27;
 
 }  // namespace
 
 Race::Race(const TunePlan& plan, const TuneOptions& options, Laboratory& laboratory)
-    : plan_(plan), options_(options), laboratory_(laboratory), sampler_(plan, options, laboratory) {
+    : plan_(plan),
+      options_(options),
+      laboratory_(laboratory),
+      sampler_(plan, options, laboratory),
+      budget_(options, laboratory, sampler_) {
   const bool own_faults = uses_own_faults(plan.base);
   for (const Candidate& candidate : plan.candidates)
     samples_.push_back(candidate.trouble.empty() ? sampler_.read(choice_of(plan, candidate), own_faults)
                                                  : Sample{.trouble = candidate.trouble});
   current_ = sampler_.read({}, own_faults);
-}
-
-bool Race::measure(const Field& field, size_t failures) {
-  return sampler_.add_fault_free(field, fault_free_runs_for(failures)) && sampler_.add_failures(field, failures);
-}
-
-bool Race::affordable(const Field& field, size_t failures, double share) const {
-  auto runs = static_cast<double>(laboratory_.runs());
-  auto work = static_cast<double>(sampler_.work());
-  const double mean_work = work / std::max(runs, 1.0);
-  const auto add = [&](const Sample::Runs& done, size_t wanted) {
-    const auto more = static_cast<double>(wanted - std::min(wanted, done.size()));
-    runs += more;
-    work += more * work_of_next(done, mean_work);
-  };
-  for (const Sample* sample : field) {
-    if (!sample->obstacle().empty()) continue;
-    add(sample->fault_free, fault_free_runs_for(failures));
-    add(sample->failures, failures);
-  }
-  if (options_.most_runs > 0) return runs <= share * static_cast<double>(options_.most_runs);
-  return work <= share * kWorkPerSecond * to_seconds(options_.budget);
 }
 
 double Race::objective(const Sample* sample) const { return plan_.objective->evaluate(sample->values()); }
@@ -79,13 +56,27 @@ std::optional<size_t> Race::current_place() const {
   return static_cast<size_t>(current - plan_.candidates.begin());
 }
 
-void Race::expect_recoveries(const Sample& pilot) {
-  if (!pilot.obstacle().empty()) return;
+std::optional<size_t> Race::closest() const {
+  std::optional<size_t> closest;
+  double lowest = HUGE_VAL;
+  for (size_t place = 0; place < samples_.size(); ++place)
+    if (const double usage = trial_of(plan_, samples_[place]).usage; usage < lowest) {
+      lowest = usage;
+      closest = place;
+    }
+  return closest;
+}
+
+bool Race::run_pilot(Sample& pilot) {
+  sampler_.begin("running the first candidate", 1);
+  if (!sampler_.measure({&pilot}, 1)) return false;
   for (Sample& sample : samples_)
-    if (sample.subject)
+    if (sample.subject && pilot.obstacle().empty())
       sample.expected_recovery = from_seconds(pilot.value("recovery_time.max")) +
                                  std::max(commit_cycle(sample.scenario()) - commit_cycle(pilot.scenario()), 0_s) / 2 +
                                  std::max(expected_outage(sample.scenario()) - expected_outage(pilot.scenario()), 0_s);
+  impossible_ = rule_out_every_interval(plan_, sampler_, samples_, pilot);
+  return true;
 }
 
 Race::Field Race::leaders() {
@@ -107,42 +98,55 @@ bool Race::first_round() {
     if (sample.subject && std::ranges::none_of(plan_.limits, violated)) field.push_back(&sample);
   }
   if (field.empty()) return true;
-  // One candidate first: it shows what a run costs, and how much input a recovery needs.
   Sample* pilot = field[(field.size() - 1) / 2];
   for (Sample* sample : field)
     if (plan_.candidates[place_of(sample)].current) pilot = sample;
-  sampler_.begin("running the first candidate", 1);
-  if (!measure({pilot}, 1)) return false;
-  expect_recoveries(*pilot);
+  if (!run_pilot(*pilot)) return false;
+  if (!impossible_.empty()) return true;
   sampler_.begin("running the other candidates", options_.most_runs > 0 ? 1 : 0.85);
   const bool listed = options_.parameters.size() == 1;
-  by_parameter_ = !affordable(field, 1, listed ? 1 : kFirstRoundShare);
+  by_parameter_ = !budget_.affords(field, 1, listed ? 1 : kFirstRoundShare);
   if (by_parameter_ && !vary_each_parameter(field, pilot)) return false;
   by_parameter_ = by_parameter_ && !leaders().empty();
   if (by_parameter_) return true;
+  if (options_.parameters.empty() && !options_.limits.empty() && plan_.tunes_only_interval())
+    return climb(field, pilot);
   // In small batches, so that a budget that ends leaves whole candidates.
-  const auto batch = static_cast<std::ptrdiff_t>(affordable(field, 1, 1)  ? field.size()
-                                                 : options_.most_runs > 0 ? 1
-                                                                          : options_.jobs);
+  const auto batch = static_cast<std::ptrdiff_t>(budget_.affords(field, 1, 1) ? field.size()
+                                                 : options_.most_runs > 0     ? 1
+                                                                              : options_.jobs);
   for (std::ptrdiff_t from = 0; from < std::ssize(field); from += batch)
-    if (!measure({field.begin() + from, field.begin() + std::min(from + batch, std::ssize(field))}, 1)) return false;
+    if (!sampler_.measure({field.begin() + from, field.begin() + std::min(from + batch, std::ssize(field))}, 1))
+      return false;
+  return true;
+}
+
+bool Race::climb(const Field& field, const Sample* pilot) {
+  auto next = std::ranges::find(field, pilot);
+  for (auto shorter = next++; shorter != field.begin();)
+    if (!sampler_.measure({*--shorter}, 1)) return false;
+  for (; next != field.end(); ++next) {
+    const Trial last = trial_of(plan_, *next[-1]);
+    const bool rising = next - 1 != field.begin() && trial_of(plan_, *next[-2]).usage < last.usage;
+    if (last.state == Trial::State::kMisses && rising) break;
+    if (!sampler_.measure({*next}, 1)) return false;
+  }
   return true;
 }
 
 bool Race::find_longest() {
   const size_t start = current_place().value_or((samples_.size() - 1) / 2);
-  sampler_.begin("searching for the longest value", options_.most_runs > 0 ? 1 : 0.85);
-  while (true) {
+  if (trial_of(plan_, samples_[start]).state == Trial::State::kOpen && !run_pilot(samples_[start])) return false;
+  sampler_.begin("searching for the longest value", 1);
+  while (impossible_.empty()) {
     std::vector<Trial> trials;
-    for (const Sample& sample : samples_) {
-      const bool open = sample.subject && sample.failures.empty() && sample.obstacle().empty();
-      trials.push_back(open ? Trial::kOpen : is_eligible(plan_, sample) ? Trial::kMeets : Trial::kMisses);
-    }
+    for (const Sample& sample : samples_)
+      trials.emplace_back(trial_of(plan_, sample)).position = plan_.candidates[place_of(&sample)].positions.front();
     const std::optional<size_t> next = next_longest_trial(trials, start);
-    if (!next) return true;
-    if (!measure({&samples_[*next]}, 1)) return false;
-    if (*next == start) expect_recoveries(samples_[start]);
+    if (!next) break;
+    if (!sampler_.measure({&samples_[*next]}, 1)) return false;
   }
+  return true;
 }
 
 bool Race::walk(const Field& line, const Sample* start) {
@@ -154,9 +158,9 @@ bool Race::walk(const Field& line, const Sample* start) {
   };
   const auto from = std::ranges::find(line, start);
   for (auto at = from; at != line.begin() && promising(*at);)
-    if (!measure({*--at}, 1)) return false;
+    if (!sampler_.measure({*--at}, 1)) return false;
   for (auto at = from; at + 1 != line.end() && promising(*at);)
-    if (!measure({*++at}, 1)) return false;
+    if (!sampler_.measure({*++at}, 1)) return false;
   return true;
 }
 
@@ -169,7 +173,7 @@ bool Race::vary_each_parameter(const Field& field, const Sample* start) {
     };
     Field line = field;
     std::erase_if(line, [&](const Sample* sample) { return other_values(sample) != other_values(start); });
-    if (plan_.parameters[parameter].parameter.named ? !measure(line, 1) : !walk(line, start)) return false;
+    if (plan_.parameters[parameter].parameter.named ? !sampler_.measure(line, 1) : !walk(line, start)) return false;
     if (const Field best = leaders(); !best.empty()) start = best.front();
   }
   return true;
@@ -180,11 +184,11 @@ void Race::further_rounds() {
     Field field = leaders();
     if (field.empty()) return;
     const double best = objective(field.front());
-    if (&round != kRounds || !affordable(field, round.failures, kCheapShare))
+    if (&round != kRounds || !budget_.affords(field, round.failures, kCheapShare))
       std::erase_if(field,
                     [&](const Sample* sample) { return objective(sample) > best + round.margin * std::abs(best); });
     // Candidates that tie must not be told apart by their order.
-    while (field.size() > 1 && !affordable(field, round.failures, round.budget)) {
+    while (field.size() > 1 && !budget_.affords(field, round.failures, round.budget, runs_to_decide(plan_, 0))) {
       if (objective(field.back()) <= best + kTieShare * std::abs(best)) return;
       field.pop_back();
     }
@@ -192,7 +196,7 @@ void Race::further_rounds() {
     sampler_.begin(fmt::format("running {} failures for {} candidates", round.failures, field.size()), 0.7);
     // An unfinished round would compare different failures.
     std::vector<Sample> before = samples_;
-    if (measure(field, round.failures)) continue;
+    if (sampler_.measure(field, round.failures)) continue;
     for (size_t place = 0; place < samples_.size(); ++place)
       if (is_eligible(plan_, samples_[place])) samples_[place] = before[place];
     return;
@@ -200,9 +204,10 @@ void Race::further_rounds() {
 }
 
 std::optional<size_t> Race::choose() {
+  for (size_t place = samples_.size(); plan_.longest && place-- > 0;)
+    if (is_eligible(plan_, samples_[place])) return place;
   Field field = leaders();
   if (field.empty()) return std::nullopt;
-  if (plan_.longest) return place_of(std::ranges::max(field));
   const double best = objective(field.front());
   std::erase_if(field, [&](const Sample* sample) { return objective(sample) > best + kTieShare * std::abs(best); });
   const auto rank = [&](const Sample* sample) {
@@ -215,50 +220,66 @@ std::optional<size_t> Race::choose() {
   return place_of(std::ranges::min(field, {}, rank));
 }
 
-void Race::decide_limits(Sample& fresh) {
-  sampler_.begin("confirming the limits", 1);
-  for (const Limit& limit : plan_.limits)
-    if (is_eligible(plan_, fresh)) sampler_.add_fault_free({&fresh}, fault_free_runs_needed(limit, fresh));
-  while (is_eligible(plan_, fresh)) {
-    uint64_t needed = 0;
-    for (const Limit& limit : plan_.limits) needed = std::max(needed, check_limit(limit, fresh).needed);
-    if (needed == 0 || !affordable({&fresh}, needed, 1) || !sampler_.add_failures({&fresh}, needed)) break;
+bool Race::current_holds(Sample& fresh, Sample& current) {
+  const Field pair{&fresh, &current};
+  const auto both_eligible = [&] { return is_eligible(plan_, fresh) && is_eligible(plan_, current); };
+  if (both_eligible() && budget_.affords(pair, 3, 1, runs_to_decide(plan_, 3))) sampler_.measure(pair, 3);
+  if (both_eligible() && budget_.affords(pair, 9, 0.8)) sampler_.measure(pair, 9);
+  const std::optional<size_t> incumbent = current_place();
+  if (!incumbent || !is_eligible(plan_, samples_[*incumbent])) return false;
+  while (both_eligible()) {
+    const Estimate behind = objective_behind(plan_, current, fresh);
+    const double tie = kTieShare * std::abs(objective(&fresh));
+    if (behind.value > tie) return false;
+    const size_t paired = std::min(fresh.failures.size(), current.failures.size());
+    if (paired >= kFailuresToOverrule || (paired >= kFailuresForLimit && behind.high <= tie)) return true;
+    const size_t failures = paired < kFailuresForLimit ? kFailuresForLimit : kFailuresToOverrule;
+    contested_ = !(options_.until_decided || budget_.affords(pair, failures, 1)) || !sampler_.measure(pair, failures);
+    if (contested_) return both_eligible();
   }
+  return false;
 }
 
 bool Race::confirm() {
   const uint64_t seed = options_.seed + kConfirmationSeeds;
+  const size_t challenger = *winner_;
   const std::optional<size_t> incumbent = current_place();
-  Sample fresh = samples_[*winner_].with_seeds_from(seed);
+  Sample fresh = samples_[challenger].with_seeds_from(seed);
   Sample current = current_.with_seeds_from(seed);
-  Field pair{&fresh};
-  if (!plan_.candidates[*winner_].current) pair.push_back(&current);
-  // The current setting was not selected for its result, so its runs from the search will do.
-  const bool reused = current_.failures.size() == 1 && !affordable(pair, 1, 1);
-  if (reused) current = current_;
+  // The current setting was not selected for its result, so its runs from the search will do unless it can still win.
+  const bool rival =
+      !plan_.longest && challenger != incumbent && (current_.failures.empty() || is_eligible(plan_, current_));
+  const bool short_of_runs = current_.failures.size() == 1 && !budget_.affords({&fresh, &current}, 1, 1);
+  if (!current_.obstacle().empty() || (!current_.failures.empty() && (!rival || short_of_runs))) current = current_;
   // The smallest confirmation may exceed --runs.
   sampler_.begin("confirming with new seeds", options_.most_runs > 0 ? HUGE_VAL : 1);
-  if (!measure(pair, 1)) return true;
-  if (is_eligible(plan_, fresh) && affordable(pair, 3, 1)) measure(pair, 3);
-  if (is_eligible(plan_, fresh) && affordable(pair, 9, 0.8)) measure(pair, 9);
-  const bool rivals = !plan_.longest && pair.size() == 2 && incumbent && is_eligible(plan_, samples_[*incumbent]) &&
-                      is_eligible(plan_, fresh) && is_eligible(plan_, current);
-  const std::optional<size_t> challenger = winner_;
-  if (rivals && objective_behind(plan_, current, fresh).value <= kTieShare * std::abs(objective(&fresh))) {
-    winner_ = incumbent;
-    pair.erase(pair.begin());
-  }
-  Sample& chosen = *pair.front();
-  decide_limits(chosen);
-  current_ = *pair.back();
+  if (!sampler_.measure({&fresh, &current}, 1)) return true;
+  contested_ = false;
+  if (rival && current_holds(fresh, current)) winner_ = incumbent;
+  Sample& chosen = winner_ == challenger ? fresh : current;
+  const size_t affordable = budget_.affords({&chosen}, 9, 0.8) ? 9 : budget_.affords({&chosen}, 3, 1) ? 3 : 1;
+  decide_limits(plan_, sampler_, laboratory_, chosen);
+  if (is_eligible(plan_, chosen)) sampler_.measure({&chosen}, affordable);
+  current_ = challenger == incumbent ? fresh : current;
   const bool confirmed = is_eligible(plan_, chosen);
   if (confirmed && winner_ != challenger) overruled_ = challenger;
   if (confirmed) {
-    samples_[*challenger].include_in_maxima(fresh);
+    samples_[challenger].include_in_maxima(fresh);
     if (incumbent && incumbent != challenger) samples_[*incumbent].include_in_maxima(current);
   }
   (confirmed ? confirmation_.emplace() : samples_[*winner_]) = std::move(chosen);
   return confirmed;
+}
+
+bool Race::reconsider() {
+  const std::optional<size_t> place = closest();
+  if (!place || !is_open_miss(plan_, samples_[*place])) return false;
+  Sample fresh = samples_[*place].with_seeds_from(options_.seed + kConfirmationSeeds);
+  const bool settled = settle_miss(plan_, sampler_, fresh);
+  if (!fresh.failures.empty() || !fresh.obstacle().empty()) samples_[*place] = std::move(fresh);
+  if (place == current_place()) current_ = samples_[*place];
+  complete_ &= settled;
+  return settled;
 }
 
 void Race::run() {
@@ -271,7 +292,7 @@ void Race::run() {
     if (const std::optional<size_t> place = current_place(); place && samples_[*place].subject)
       current_ = samples_[*place];
     winner_ = choose();
-  } while (winner_ && !confirm());
+  } while (impossible_.empty() && (winner_ ? !confirm() : reconsider()));
 }
 
 void Race::measure_rejected() {
@@ -282,7 +303,7 @@ void Race::measure_rejected() {
   for (Sample& sample : samples_)
     if (sample.subject && sample.failures.empty() && rejects(sample)) field.push_back(&sample);
   sampler_.begin("running the rejected candidates", 1);
-  if (affordable(field, 1, 1)) measure(field, 1);
+  if (budget_.affords(field, 1, 1)) sampler_.measure(field, 1);
 }
 
 Sample Race::measure_beside_winner(const std::vector<std::string>& settings) {
@@ -293,7 +314,9 @@ Sample Race::measure_beside_winner(const std::vector<std::string>& settings) {
   beside.expected_recovery = from_seconds(confirmation_->value("recovery_time.max"));
   const size_t failures = std::min<size_t>(confirmation_->failures.size(), 3);
   sampler_.begin("trying shorter heartbeats and restart delays", 1);
-  if (affordable({&beside}, failures, 1)) measure({&beside}, failures);
+  if (!budget_.affords({&beside}, failures, 1) || !sampler_.measure({&beside}, 1)) return beside;
+  if (beside.value("recovery_time.max") < kPromisingShare * confirmation_->figures.failures.front().recovery)
+    sampler_.measure({&beside}, failures);
   return beside;
 }
 

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "tuning/measure/sampler.h"
+#include "tuning/run_budget.h"
 
 namespace wavetank::tuning {
 
@@ -13,6 +14,8 @@ constexpr double kTieShare = 0.03;
 
 /// Candidates get 1, 3, 9 and then 27 failures, with the same seeds and phases. After each round, those far behind the
 /// leader drop out. How many rounds there are follows from the simulated work, so it is the same on every machine.
+/// With `--longest`, a bisection takes the place of the rounds. The runs that decide the winner's limits come before
+/// all others in the confirmation, and go on while there is time.
 class Race {
  public:
   /// All three must outlive it.
@@ -22,6 +25,7 @@ class Race {
   /// After run(): gives one failure to each candidate that a limit has rejected without a run.
   void measure_rejected();
   /// After run(), with a confirmation: the winner with these further settings, on the confirmation's first failures.
+  /// It gets only one unless that shortens the recovery.
   Sample measure_beside_winner(const std::vector<std::string>& settings);
 
   /// One for each of the plan's candidates.
@@ -33,25 +37,31 @@ class Race {
   const std::optional<Sample>& confirmation() const { return confirmation_; }
   /// The scenario as it is: with the confirmation's seeds, or else with those of the search.
   const Sample& current() const { return current_; }
-  /// Whether the first round reached every candidate that it was to try.
+  /// Whether the search reached every candidate that it was to try.
   bool complete() const { return complete_; }
+  /// Whether the search and the confirmation disagree, and the runs are too few to settle that.
+  bool contested() const { return contested_ && overruled_; }
+  /// Why no interval can meet the limits, as a sentence; "" unless that was proven.
+  const std::string& impossible() const { return impossible_; }
+  /// Among the candidates with figures, the one that comes closest to the limits.
+  std::optional<size_t> closest() const;
   /// Whether the first round varied one parameter at a time, because all combinations would take too long.
   bool by_parameter() const { return by_parameter_; }
 
  private:
   using Field = std::vector<Sample*>;
 
-  bool measure(const Field& field, size_t failures);
-  /// Whether measure() would end within this share of the budget.
-  bool affordable(const Field& field, size_t failures, double share) const;
   double objective(const Sample* sample) const;
   /// The eligible candidates with the most failures, best first.
   Field leaders();
   size_t place_of(const Sample* sample) const { return static_cast<size_t>(sample - samples_.data()); }
   std::optional<size_t> current_place() const;
-  /// Sets how long the recoveries of the other candidates probably take.
-  void expect_recoveries(const Sample& pilot);
+  /// Runs the first candidate. It shows what a run costs, how much input a recovery needs, and whether the limits are
+  /// out of reach.
+  bool run_pilot(Sample& pilot);
   bool first_round();
+  /// Measures the default intervals in ascending order, until longer ones can only miss the limits by more.
+  bool climb(const Field& field, const Sample* pilot);
   bool find_longest();
   /// Measures the neighbours of `start` in both directions until they are clearly worse.
   bool walk(const Field& line, const Sample* start);
@@ -61,19 +71,25 @@ class Race {
   /// False if the new runs reject the winner; they then replace its sample. The current setting becomes the winner if
   /// it is as good in them.
   bool confirm();
-  /// Adds runs until the limits are decided, as far as the budget allows.
-  void decide_limits(Sample& fresh);
+  /// Adds runs to the winner and the current setting alike. True if the current setting is then as good.
+  bool current_holds(Sample& fresh, Sample& current);
+  /// If no candidate is eligible: adds runs to the closest one, provided that they can change that. False if it adds
+  /// none, or if the budget ends.
+  bool reconsider();
 
   const TunePlan& plan_;
   const TuneOptions& options_;
   Laboratory& laboratory_;
   Sampler sampler_;
+  RunBudget budget_;
   std::vector<Sample> samples_;
   Sample current_;
   std::optional<Sample> confirmation_;
   std::optional<size_t> winner_;
   std::optional<size_t> overruled_;
+  std::string impossible_;
   bool complete_ = false;
+  bool contested_ = false;
   bool by_parameter_ = false;
 };
 

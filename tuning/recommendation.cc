@@ -37,13 +37,13 @@ std::string change_of(const TunePlan& plan, const Candidate& candidate) {
   return "Set " + (plan.parameters.size() == 1 ? choice_of(plan, candidate).front() : label_of(plan, candidate));
 }
 
-/// "output stalls for 51 s on average, the job catches up in 21 s, and …".
+/// "the output gap is 51 s, the recovery takes up to 21 s, and …". Maxima can be compared whatever the number of runs,
+/// because the first failure is at the worst phase.
 std::string cost_clause(const Tuning& tuning, const Candidate& candidate) {
-  const char* const mean = candidate.failures > 1 ? " on average" : "";
   std::vector<std::string> parts;
   if (find_metric(candidate, "output_gap") != nullptr)
-    parts.push_back(fmt::format("output stalls for {}{}", time_of(candidate, "output_gap.mean"), mean));
-  parts.push_back("the job catches up in " + time_of(candidate, "recovery_time.mean"));
+    parts.push_back("the output gap is " + time_of(candidate, "output_gap"));
+  parts.push_back("the recovery takes up to " + time_of(candidate, "recovery_time.max"));
   if (tuning.objective == "capacity_lost")
     parts.push_back(fmt::format("checkpoints and failures take {} of its capacity",
                                 in_words(Unit::kShare, candidate.objective.value)));
@@ -76,23 +76,11 @@ std::string current_sentence(const TunePlan& plan, const Tuning& tuning) {
                      rejection.empty() ? "" : "; it " + rejection);
 }
 
-/// Only a current setting that is no candidate can be better than the recommendation.
-bool current_is_better(const TunePlan& plan, const Tuning& tuning) {
-  return !plan.longest && std::ranges::none_of(plan.candidates, &Candidate::current) && tuning.current &&
-         tuning.current->fate == Candidate::Fate::kMeasured && tuning.current->behind.value < 0;
-}
-
 std::string advice_sentence(const TunePlan& plan, const Tuning& tuning) {
   const Candidate& chosen = tuning.recommendation.fresh;
   if (!tuning.recommendation.given) {
-    const auto has = [&](Candidate::Fate fate) {
-      return std::ranges::count(tuning.candidates, fate, &Candidate::fate) != 0;
-    };
-    if (has(Candidate::Fate::kUnmeasured) && (!plan.longest || tuning.budget_spent || tuning.interrupted))
-      return "The search ended before it found a candidate to recommend.";
-    if (std::ranges::any_of(tuning.candidates, is_too_close))
-      return "No candidate meets the limits by more than the spread of its runs.";
-    return has(Candidate::Fate::kUnfit) ? "No candidate meets the limits." : "No candidate passes its runs.";
+    // Without a recommendation, every headline begins with "no".
+    return fmt::format("N{}.", tuning.decision.headline.substr(1));
   }
   if (plan.longest && chosen.current) return "Keep it: no longer value that was tried meets the limits with a margin.";
   if (chosen.current) return "Keep it: no other candidate is clearly better within the limits.";
@@ -114,13 +102,6 @@ std::string objective_remark(const TunePlan& plan, const Tuning& tuning) {
   if (plan.longest) return action + ".";
   return fmt::format("{}: {} is {}.", action, tuning.objective,
                      in_words(tuning.objective_unit, chosen.objective, " to "));
-}
-
-std::string overruled_remark(const TunePlan& plan, const Tuning& tuning) {
-  const auto overruled = std::ranges::find(tuning.candidates, true, &Candidate::overruled);
-  if (overruled == tuning.candidates.end()) return {};
-  return fmt::format("{} led in the search, but with new seeds it was not better than the current setting.",
-                     label_of(plan, *overruled));
 }
 
 /// Where failures are rare, the least lost capacity can cost much latency for a tiny gain.
@@ -162,20 +143,6 @@ std::string detection_remark(const TunePlan& plan, const Candidate& chosen) {
       time_of(chosen, "recovery.detect"));
 }
 
-std::string at_the_edge(const TunePlan& plan, const Candidate& best) {
-  const ParameterRange& range = plan.parameters.front();
-  const bool lowest = best.values.front() == range.values.front();
-  if (plan.parameters.size() > 1 || range.parameter.named || range.values.size() == 1 ||
-      plan.tunes("workload.duration") || (!lowest && best.values.front() != range.values.back()))
-    return {};
-  const bool held_up =
-      plan.tunes_only_interval() && metric_value(best, "checkpoint_cycle") > kLateCycle * best.positions.front();
-  // Ever shorter heartbeats would rest on the assumed pauses alone.
-  if (lowest && (plan.longest || held_up || best.positions.front() <= 0 || plan.tunes("engine.heartbeat."))) return {};
-  return fmt::format("{} is the {} value tried. To search further: --param {}", best.values.front(),
-                     lowest ? "lowest" : "highest", widened(range, lowest));
-}
-
 std::string slow_checkpoints(const TunePlan& plan, const Tuning& tuning) {
   if (!plan.tunes_only_interval()) return {};
   for (auto one = tuning.candidates.rbegin(); one != tuning.candidates.rend(); ++one)
@@ -187,6 +154,32 @@ std::string slow_checkpoints(const TunePlan& plan, const Tuning& tuning) {
 }
 
 }  // namespace
+
+bool current_is_better(const TunePlan& plan, const Tuning& tuning) {
+  return !plan.longest && std::ranges::none_of(plan.candidates, &Candidate::current) && tuning.current &&
+         tuning.current->fate == Candidate::Fate::kMeasured && tuning.current->behind.value < 0;
+}
+
+std::string overruled_remark(const TunePlan& plan, const Tuning& tuning) {
+  const auto overruled = std::ranges::find(tuning.candidates, true, &Candidate::overruled);
+  if (overruled == tuning.candidates.end()) return {};
+  return fmt::format("{} led in the search, but with new seeds it was not better than the current setting.",
+                     label_of(plan, *overruled));
+}
+
+std::string at_the_edge(const TunePlan& plan, const Candidate& best) {
+  const ParameterRange& range = plan.parameters.front();
+  const bool lowest = best.values.front() == range.values.front();
+  if (plan.parameters.size() > 1 || range.parameter.named || range.values.size() == 1 ||
+      plan.tunes("workload.duration") || (!lowest && best.values.front() != range.values.back()))
+    return {};
+  const bool held_up =
+      plan.tunes_only_interval() && metric_value(best, "checkpoint_cycle") > kLateCycle * best.positions.front();
+  // Ever shorter heartbeats would rest on the assumed pauses alone.
+  if (lowest && (plan.longest || held_up || best.positions.front() <= 0 || plan.tunes("engine.heartbeat."))) return {};
+  return fmt::format("No {} value was tried. To search further: --param {}", lowest ? "lower" : "higher",
+                     widened(range, lowest));
+}
 
 std::vector<std::string> answer_of(const TunePlan& plan, const Tuning& tuning) {
   std::vector<std::string> answer{experiment_sentence(plan.base)};

@@ -9,6 +9,7 @@
 #include "scenarios/text/without_effect.h"
 #include "tuning/assessment.h"
 #include "tuning/closed_forms.h"
+#include "tuning/decision.h"
 #include "tuning/flink_config.h"
 #include "tuning/measure/job.h"
 #include "tuning/paste.h"
@@ -16,6 +17,7 @@
 #include "tuning/quicker_restart.h"
 #include "tuning/race.h"
 #include "tuning/recommendation.h"
+#include "tuning/result/final_figures.h"
 #include "tuning/safety.h"
 #include "tuning/sensitivity.h"
 
@@ -48,7 +50,7 @@ std::vector<Candidate> raced_candidates(const TunePlan& plan, const Race& race) 
     const Sample& best = race.samples()[*race.winner()];
     candidate.behind = objective_behind(plan, sample, best);
     candidate.overruled = race.overruled() == place;
-    if (sample.failures.size() < best.failures.size())
+    if (!plan.longest && sample.failures.size() < best.failures.size())
       candidate.fate = Candidate::Fate::kDropped;
     else if (&sample != &best && !plan.longest && !candidate.overruled)
       candidate.indistinguishable = candidate.behind.value <= kTieShare * std::abs(candidate.objective.value);
@@ -90,11 +92,12 @@ std::vector<Calibration> calibrate(const Measured& measured, const Sample& sampl
 }
 
 /// What the runs of the recommendation report besides their figures.
-void note_runs(const Sample& sample, std::vector<std::string>& notes) {
+void note_runs(const Sample& sample, Tuning& tuning) {
+  std::vector<std::string>& notes = tuning.notes;
   uint64_t late = 0;
   for (const auto& run : sample.failures) {
     for (const scenarios::ReachedDifference& difference : run->result.differences)
-      if (std::ranges::count(notes, difference.text) == 0) notes.push_back(difference.text);
+      if (std::ranges::count(notes, difference.text) == 0) add_urgent_caveat(tuning, difference.text);
     if (run->result.accounting) late = std::max(late, run->result.accounting->late);
   }
   if (sample.failures.size() == 1) {
@@ -105,12 +108,14 @@ void note_runs(const Sample& sample, std::vector<std::string>& notes) {
                            : "The figures rest on one failure. Raise --budget or --runs to see the worst case.");
   }
   if (late > 0)
-    notes.push_back(fmt::format(
-        "The recommended setting drops up to {} late records in a run. To rule that out, add --set expect.late=0.",
-        late));
+    add_urgent_caveat(
+        tuning,
+        fmt::format(
+            "The recommended setting drops up to {} late records in a run. To rule that out, add --set expect.late=0.",
+            late));
   if (!sample.subject->warm) notes.emplace_back("The runs start cold, so large state has not reached its full size.");
   if (const std::string end = exhausted_attempts(sample, 10 * kSecondsPerYear); !end.empty())
-    notes.push_back(fmt::format("Use another restart strategy: {}.", end));
+    add_urgent_caveat(tuning, fmt::format("Use another restart strategy: {}.", end));
 }
 
 void recommend(const TunePlan& plan, const Race& race, Tuning& tuning) {
@@ -119,7 +124,7 @@ void recommend(const TunePlan& plan, const Race& race, Tuning& tuning) {
   recommendation.candidate = *race.winner();
   const Sample& sample = race.confirmation() ? *race.confirmation() : race.samples()[*race.winner()];
   recommendation.fresh = assess(plan, plan.candidates[*race.winner()], sample);
-  recommendation.separated = race.complete() && race.confirmation() && !race.overruled();
+  recommendation.separated = race.complete() && race.confirmation() && !race.contested();
   if (!race.confirmation()) {
     recommendation.fresh.trouble = "not confirmed";
     tuning.notes.emplace_back("This is the best candidate so far. It was not confirmed with new seeds.");
@@ -140,7 +145,19 @@ void recommend(const TunePlan& plan, const Race& race, Tuning& tuning) {
     recommendation.configuration = real_lines(recommendation.choice, sample.scenario());
   }
   recommendation.engine_lines = engine_lines(recommendation.choice);
-  note_runs(sample, tuning.notes);
+  note_runs(sample, tuning);
+}
+
+/// The sentences quote the final figures, whereas the candidates keep those of the search for the JSON.
+void describe_outcome(const TunePlan& plan, const TuneOptions& options, const Race& race, Tuning& tuning) {
+  std::vector<std::string> caveats = std::move(tuning.decision.caveats);
+  tuning.decision.kind = Decision::Kind::kUndecided;  // with_final_figures() ignores a tuning that states no decision
+  Tuning shown = with_final_figures(tuning);
+  shown.decision = decision_of(plan, options, race, shown);
+  tuning.answer = answer_of(plan, shown);
+  tuning.recommendation.words = remarks_on(plan, shown);
+  tuning.decision = std::move(shown.decision);
+  tuning.decision.caveats = std::move(caveats);
 }
 
 void try_quicker_restart(const TunePlan& plan, Race& race, Recommendation& recommendation) {
@@ -155,7 +172,8 @@ void try_quicker_restart(const TunePlan& plan, Race& race, Recommendation& recom
 
 void note_search(const TunePlan& plan, const TuneOptions& options, const Race& race, Tuning& tuning) {
   if (plan.tunes("workload.duration") && !uses_own_faults(plan.base))
-    tuning.notes.emplace_back(
+    add_urgent_caveat(
+        tuning,
         "workload.duration has no effect here, because tune chooses the length of each run itself. To vary it, use "
         "`wavetank compare --vary`.");
   if (options.objective.empty() && !plan.longest && barrier::is_barrier(plan.base) && plan.base.failures.mtbf == 0_s)
@@ -188,8 +206,7 @@ TuneOutcome tune(const TunePlan& plan, const TuneOptions& options, TuneObserver&
   if (race.winner()) recommend(plan, race, tuning);
   tuning.interrupted = laboratory.interrupted();
   tuning.budget_spent = laboratory.spent();
-  tuning.answer = answer_of(plan, tuning);
-  tuning.recommendation.words = remarks_on(plan, tuning);
+  describe_outcome(plan, options, race, tuning);
   if (options.all_figures) try_quicker_restart(plan, race, tuning.recommendation);
   if (barrier::is_barrier(plan.base)) {
     tuning.sensitivity = sensitivity_of(plan, race.samples(), tuning);

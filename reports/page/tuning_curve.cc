@@ -5,6 +5,7 @@
 #include "reports/page/plot.h"
 #include "reports/page/sections.h"
 #include "reports/tune_text.h"
+#include "tuning/result/final_figures.h"
 
 namespace wavetank::reports {
 namespace {
@@ -89,8 +90,8 @@ void write_curve(Html& html, const Tuning& tuning) {
   const Scale x(low, high, tuning.parameters[0].logarithmic && low > 0);
   const Scale y = far_apart ? Scale(0.9 * std::min(lowest, least), most * 1.1, true) : Scale(0, most * 1.05, false);
   html.element("p", {{"class", "axis-name"}},
-               fmt::format("{} by {}, with 95 % confidence intervals{}", tuning.objective, tuning.parameters[0].key,
-                           far_apart ? " (logarithmic scale)" : ""));
+               fmt::format("{} by {}, with 95 % confidence intervals{}", tuning::figure_name(tuning.objective),
+                           key_for_user(tuning.parameters[0]), far_apart ? " (logarithmic scale)" : ""));
   const Element svg(html, "svg",
                     drawing("curve", "The objective of every candidate; the table below has the same data"));
   write_axes(html, x, tuning.parameters[0].unit, y, tuning.objective_unit);
@@ -149,7 +150,8 @@ void write_front(Html& html, const Tuning& tuning) {
   write_note(html,
              "Filled points form the Pareto front: no other candidate is better on both axes. Arrows point to "
              "candidates outside the chart.");
-  html.element("p", {{"class", "axis-name"}}, fmt::format("{} by {}", tuning.objective, named->name));
+  html.element("p", {{"class", "axis-name"}},
+               fmt::format("{} by {}", tuning::figure_name(tuning.objective), tuning::figure_name(named->name)));
   const Element svg(
       html, "svg",
       drawing("curve", "Objective against recovery time of every candidate; the table below has the same data"));
@@ -180,8 +182,10 @@ void write_front(Html& html, const Tuning& tuning) {
 
 }  // namespace
 
-void write_tuning_curve(Html& html, const Tuning& tuning) {
-  if (tuning.candidates.empty() || tuning.parameters.empty()) return;
+void write_tuning_curve(Html& html, const Tuning& stored) {
+  const Tuning tuning = with_final_figures(stored);
+  if (tuning.parameters.empty() || (std::ranges::count_if(tuning.candidates, drawn) < 2 && !has_limit_charts(tuning)))
+    return;
   const PageSection section(html, "curve", "Trade-off");
   write_limit_charts(html, tuning);
   const bool objective = !tuning.longest || !has_limit_charts(tuning);

@@ -8,9 +8,13 @@
 #include "reports/page/elements.h"
 #include "reports/page/plot.h"
 #include "reports/page/sections.h"
+#include "tuning/result/final_figures.h"
 
 namespace wavetank::reports {
 namespace {
+
+/// More labels than this would overlap.
+constexpr size_t kMostLabels = 8;
 
 struct LimitPoint {
   std::string label;
@@ -38,7 +42,7 @@ std::vector<LimitPoint> limit_points(const tuning::Tuning& tuning, size_t limit)
   return points;
 }
 
-void write_limit_point(Html& html, const LimitPoint& point, double x, double y) {
+void write_limit_point(Html& html, const LimitPoint& point, double x, double y, bool labelled) {
   const bool broken = point.check->kind == tuning::LimitCheck::Kind::kBroken;
   const bool out = broken || point.check->too_close;
   const char* const style = point.recommended ? "best" : out ? "out" : "candidate";
@@ -50,7 +54,7 @@ void write_limit_point(Html& html, const LimitPoint& point, double x, double y) 
     else
       html.empty("circle", {{"cx", plot::across(x)}, {"cy", plot::up(y)}, {"r", point.recommended ? "6.5" : "4"}});
   });
-  if (point.recommended)
+  if (point.recommended || labelled)
     html.element("text", {{"x", plot::across(x)}, {"y", plot::up(y)}, {"dy", "22"}, {"text-anchor", "middle"}},
                  point.label);
 }
@@ -64,7 +68,7 @@ void write_limit_chart(Html& html, const tuning::Parameter& parameter, const std
   const bool logarithmic = first > 0 && last > 30 * first;
   const plot::Scale x(logarithmic ? first : std::min(first, 0.0), last, logarithmic);
   const plot::Scale y(0, highest > 0 ? highest * 1.1 : 1, false);
-  const std::string title = fmt::format("{} by {}", limit.figure, parameter.key);
+  const std::string title = fmt::format("{} by {}", tuning::figure_name(limit.figure), key_for_user(parameter));
   html.element("p", {{"class", "axis-name"}}, title);
   const Element svg(html, "svg", drawing("curve", title));
   if (!logarithmic && parameter.unit == tuning::Unit::kSeconds && limit.unit == tuning::Unit::kSeconds)
@@ -79,7 +83,8 @@ void write_limit_chart(Html& html, const tuning::Parameter& parameter, const std
   for (size_t i = 1; i < points.size(); ++i)
     plot::write_line(html, "between", x.share(points[i - 1].position), y.share(points[i - 1].value),
                      x.share(points[i].position), y.share(points[i].value));
-  for (const LimitPoint& point : points) write_limit_point(html, point, x.share(point.position), y.share(point.value));
+  for (const LimitPoint& point : points)
+    write_limit_point(html, point, x.share(point.position), y.share(point.value), points.size() <= kMostLabels);
 }
 
 }  // namespace

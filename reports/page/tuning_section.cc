@@ -3,6 +3,7 @@
 #include "reports/page/sections.h"
 #include "reports/tune_text.h"
 #include "reports/words.h"
+#include "tuning/result/final_figures.h"
 
 namespace wavetank::reports {
 namespace {
@@ -23,7 +24,8 @@ std::string setting_text(const Tuning& tuning, const Candidate& candidate) {
 std::string fate_text(const Tuning& tuning, size_t place) {
   const Candidate& candidate = tuning.candidates[place];
   const std::string_view mark = candidate_mark(tuning, place);
-  if (mark == "→") return "★ recommended";
+  if (mark == "→")
+    return tuning.decision.kind == tuning::Decision::Kind::kUndecided ? "★ best so far" : "★ recommended";
   if (mark == "≈") return "≈ about as good";
   if (mark == "?") return "? limit undecided";
   switch (candidate.fate) {
@@ -32,7 +34,7 @@ std::string fate_text(const Tuning& tuning, size_t place) {
     case Candidate::Fate::kDropped:
       return "worse; eliminated early";
     case Candidate::Fate::kUnfit:
-      return "✗ " + (candidate.trouble.empty() ? "violates a limit" : candidate.trouble);
+      return "✗ " + (candidate.trouble.empty() ? "misses a limit" : candidate.trouble);
     case Candidate::Fate::kBroken:
       return "✗ " + (candidate.trouble.empty() ? "cannot be measured" : candidate.trouble);
     case Candidate::Fate::kUnmeasured:
@@ -45,13 +47,13 @@ std::string fate_text(const Tuning& tuning, size_t place) {
 void write_metrics(Html& html, const Tuning& tuning) {
   const Candidate& searched = tuning.candidates[tuning.recommendation.candidate];
   if (!searched.objective.measured()) return;
-  const bool again = was_measured_again(tuning);
+  const bool again = was_measured_again(tuning) && !has_decision(tuning);
   const Disclosure details(html, "All metrics of the recommended candidate");
   const char* const caption =
-      again ? "Results of the confirmation with new seeds, and of the search" : "Results of the search";
+      again ? "Results of the confirmation with new seeds, and of the search" : "Results of its runs";
   const PageTable table(html, {.label = "All metrics", .caption = caption, .show_caption = true},
                         {text_columns({"Metric", "Meaning"}),
-                         again ? number_columns({"Confirmation", "Search"}) : number_columns({"Search"})});
+                         again ? number_columns({"Confirmation", "Search"}) : number_columns({"Value"})});
   for (const Metric& metric : searched.metrics) {
     if (!metric.estimate.measured()) continue;
     const Metric* const fresh = find_metric(tuning.recommendation.fresh, metric.name);
@@ -67,13 +69,13 @@ void write_confirmation(Html& html, const Tuning& tuning) {
   const std::vector<std::vector<std::string>> rows = confirmation_table(tuning);
   if (rows.empty()) return;
   const std::vector<std::string>& names = rows.front();
-  const PageTable table(html, {.caption = "Confirmed by plain runs", .show_caption = true},
+  const PageTable table(html, {.caption = kConfirmationTitle, .show_caption = true},
                         {text_columns({names.front()}), number_columns({names.begin() + 1, names.end()})});
   for (size_t row = 1; row < rows.size(); ++row) write_number_row(html, rows[row]);
 }
 
 void write_lines(Html& html, std::string_view title, const std::vector<std::string>& lines) {
-  html.element("h2", {{"class", "minor"}}, title);
+  html.element("h3", title);
   write_copyable_lines(html, lines);
 }
 
@@ -91,62 +93,83 @@ void write_candidate(Html& html, const Tuning& tuning, size_t place) {
   for (const std::string& cell : candidate_cells(tuning, candidate)) write_number(html, cell);
 }
 
-}  // namespace
+/// Short enough for the first chart to follow on the same screen.
+void write_decision(Html& html, const Tuning& tuning) {
+  const tuning::Decision& decision = tuning.decision;
+  const auto [word, tone] = verdict_word(tuning);
+  const std::string title = tone == "good" ? decision.headline : capitalized(word) + ": " + decision.headline;
+  write_verdict_title(html, fmt::format("long {}", tone), tone == "good" ? "★" : tone == "bad" ? "✗" : "?", title);
+  std::vector<std::string> sentences = decision.reasons;
+  if (!tuning.answer.empty()) sentences.insert(sentences.begin(), tuning.answer.front());
+  write_opening(html, {{joined(sentences, " ")}});
+  write_reason_list(html, decision.caveats);
+  if (decision.next_step.empty()) return;
+  const std::vector<std::string> lines = decision.command.empty() ? decision.lines : std::vector{decision.command};
+  html.element("p", {{"class", "remark"}}, decision.next_step + (lines.empty() ? "" : ":"));
+  if (!lines.empty()) write_copyable_lines(html, lines);
+}
 
-void write_answer(Html& html, const Tuning& tuning, const std::string& build) {
+/// For the files of releases that stated no decision.
+void write_answer_without_decision(Html& html, const Tuning& tuning) {
   const bool given = tuning.recommendation.given;
-  const VerdictSection section(html);
   const bool decided = given && std::ranges::all_of(tuning.recommendation.fresh.limits, [](const LimitCheck& limit) {
                          return limit.kind == LimitCheck::Kind::kMet;
                        });
   const char* const style = decided ? "long good" : given ? "long doubt" : "doubt";
   write_verdict_title(html, style, decided ? "★" : "?",
-                      given ? setting_text(tuning, tuning.recommendation.fresh) : "No recommendation");
+                      given ? setting_text(tuning, tuning.recommendation.fresh) : "No setting is recommended");
   write_opening(html, {tuning.answer});
-  write_confirmation(html, tuning);
-  const std::vector<std::string>& words = tuning.recommendation.words;
-  for (size_t i = 0; i < words.size(); ++i)
-    html.element("p", {{"class", i == 0 && tuning.answer.empty() ? "sentence" : "remark"}}, words[i]);
-  if (given) {
-    for (const LimitCheck& limit : tuning.recommendation.fresh.limits) {
-      const auto [word, tone] = limit_word(limit);
-      html.element("p", {{"class", fmt::format("remark {}", tone)}},
-                   fmt::format("{}: {} ({})", word, limit.text, limit.reason));
-    }
-    if (const std::string again = measured_again(tuning); !again.empty())
-      html.element("p", {{"class", "remark quiet"}}, again);
-    if (const std::string apart = separation(tuning); !apart.empty())
-      html.element("p", {{"class", "remark quiet"}}, apart);
-  }
-  html.in("dl", {{"class", "facts"}}, [&] {
-    write_fact(html, "Run on", tuning.date);
-    write_fact(html, "Build", build);
-    write_fact(html, "Scenario", tuning.scenario);
-    write_fact(html, "Objective", tuning.longest ? "the longest value within the limits" : tuning.objective);
-    write_fact(html, "Subject to", joined(tuning.limits));
-    write_fact(html, "Failures", tuning.failure_model);
-    write_fact(html, "GC pauses", tuning.pause_model);
-    write_fact(html, "Simulations", grouped(tuning.runs));
-    write_fact(html, "Seed", std::to_string(tuning.seed));
-    if (tuning.wall_time > Duration{})
-      write_fact(html, "Wall time",
-                 for_people(tuning.wall_time) + (tuning.interrupted    ? ", interrupted"
-                                                 : tuning.budget_spent ? ", budget used up"
-                                                                       : ""));
-  });
-  write_reason_list(html, tuning.notes);
-  for (const auto& [title, lines] : configuration_lines(tuning)) write_lines(html, title, lines);
 }
 
-void write_candidates(Html& html, const Tuning& tuning) {
+std::string provenance_text(const Tuning& tuning, const std::string& build) {
+  std::vector<std::string> parts{tuning.date, build, simulations_text(tuning)};
+  if (tuning.budget_spent) parts.emplace_back("budget used up");
+  std::erase(parts, "");
+  return joined(parts, " · ");
+}
+
+void write_remarks(Html& html, const Tuning& tuning) {
+  for (const std::string& remark : tuning.recommendation.words)
+    if (std::ranges::count(tuning.decision.reasons, remark) == 0) html.element("p", {{"class", "remark"}}, remark);
+  if (!tuning.recommendation.given) return;
+  for (const LimitCheck& limit : tuning.recommendation.fresh.limits) {
+    const auto [word, tone] = limit_word(limit);
+    html.element("p", {{"class", fmt::format("remark {}", tone)}},
+                 fmt::format("{}: {} ({})", word, limit.text, limit.reason));
+  }
+  for (const std::string& remark : {measured_again(tuning), separation(tuning)})
+    if (!remark.empty()) html.element("p", {{"class", "remark quiet"}}, remark);
+}
+
+void write_tuning_details(Html& html, const Tuning& tuning) {
+  const PageSection section(html, "basis", "Details");
+  write_confirmation(html, tuning);
+  write_remarks(html, tuning);
+  html.in("dl", {{"class", "facts"}}, [&] {
+    write_fact(html, "Scenario", tuning.scenario);
+    write_fact(html, "Objective", tuning.longest ? "the longest value within the limits" : tuning.objective);
+    write_fact(html, "Limits", joined(tuning.limits));
+    write_fact(html, "Failures", tuning.failure_model);
+    write_fact(html, "GC pauses", tuning.pause_model);
+  });
+  if (!tuning.notes.empty()) html.element("h3", "Caveats");
+  write_reason_list(html, tuning.notes);
+  for (const auto& [title, lines] : configuration_lines(tuning)) write_lines(html, title, lines);
+  for (const auto& [title, lines] : repeat_commands(tuning)) write_lines(html, title, lines);
+}
+
+std::string_view candidates_lead(const Tuning& tuning) {
+  if (!was_measured_again(tuning)) return "All candidates were simulated with the same failures and input.";
+  if (has_decision(tuning))
+    return "All candidates were simulated with the same failures and input. The best of several noisy results tends "
+           "to look too good, so the recommended one shows a second measurement with new seeds. Maxima cover both.";
+  return "All candidates were simulated with the same failures and input. The answer quotes a second measurement with "
+         "new seeds, because the best of several noisy results tends to look too good. Maxima cover both.";
+}
+
+void write_candidate_table(Html& html, const Tuning& tuning) {
   if (tuning.candidates.empty()) return;
-  const PageSection section(
-      html, "candidates", "Candidates",
-      was_measured_again(tuning)
-          ? "All candidates were simulated with the same failures and input. The recommendation above quotes a "
-            "second measurement with new seeds, because the best of several noisy results tends to look too good. "
-            "Maxima cover both."
-          : "All candidates were simulated with the same failures and input.");
+  const PageSection section(html, "candidates", "Candidates", candidates_lead(tuning));
   Columns parameters{.names = {}, .from_glossary = true};
   for (const auto& parameter : tuning.parameters) parameters.names.push_back(short_name(tuning, parameter));
   PageTable table(html,
@@ -156,7 +179,24 @@ void write_candidates(Html& html, const Tuning& tuning) {
     if (!tuning.longest || tuning.candidates[i].fate != Candidate::Fate::kUnmeasured) write_candidate(html, tuning, i);
   table.close();
   if (tuning.recommendation.given) write_metrics(html, tuning);
-  for (const auto& [title, lines] : repeat_commands(tuning)) write_lines(html, title, lines);
+}
+
+}  // namespace
+
+void write_answer(Html& html, const Tuning& stored, const std::string& build) {
+  const Tuning tuning = with_final_figures(stored);
+  const VerdictSection section(html);
+  if (has_decision(tuning))
+    write_decision(html, tuning);
+  else
+    write_answer_without_decision(html, tuning);
+  html.element("p", {{"class", "remark quiet"}}, provenance_text(tuning, build));
+}
+
+void write_candidates(Html& html, const Tuning& stored) {
+  const Tuning tuning = with_final_figures(stored);
+  write_candidate_table(html, tuning);
+  write_tuning_details(html, tuning);
 }
 
 }  // namespace wavetank::reports

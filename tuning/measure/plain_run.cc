@@ -176,6 +176,14 @@ class FailurePlan {
   Duration last_;
 };
 
+/// From a failure until the job has recovered and its output gap has ended. The gap ends with the first commit after
+/// the recovery at the latest, but much sooner if the job commits while it catches up.
+Duration expected_disturbance(const RunRequest& request) {
+  const Duration commit = request.cycle + request.checkpoint;
+  if (request.gap == 0_s) return request.recovery + commit;
+  return std::min(request.recovery + commit, std::max({request.recovery, request.gap * 5 / 4, commit}));
+}
+
 /// Why the run ended too early for the figures of its failure; "" if it did not.
 std::string unfinished(const RunRequest& request, const PlainRun& run, Time latest_start) {
   const auto in_time = [&](const faults::LedgerEntry& fault) { return fault.start <= latest_start; };
@@ -231,8 +239,7 @@ PlainRun run_fault_free(const RunSubject& subject, const RunRequest& request) {
 PlainRun run_with_failure(const RunSubject& subject, const RunRequest& request) {
   FailurePlan plan(subject, request);
   const bool own_faults = !subject.scenario.faults.faults.empty();
-  // The output gap ends with the first commit after the recovery.
-  Duration horizon = request.recovery + request.cycle + request.checkpoint + short_window(subject) + 2 * kJobStart;
+  Duration horizon = expected_disturbance(request) + short_window(subject) + 2 * kJobStart;
   PlainRun run;
   while (true) {
     run.input = std::max(plan.last() + horizon, own_faults ? pipeline::workload_of(subject.scenario).duration : 0_s);

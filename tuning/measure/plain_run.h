@@ -27,6 +27,7 @@ struct RunRequest {
   Duration cycle = {};       ///< between two checkpoints or commits
   Duration checkpoint = {};  ///< how long one takes
   Duration recovery = {};    ///< how long one probably takes
+  Duration gap = {};         ///< the longest output gap of this setting so far; 0s: none was measured
   Duration patience = {};    ///< a recovery is observed for at least this long
   bool needs_output = false;
   bool backfill = false;

@@ -64,6 +64,7 @@ std::string Sample::obstacle() const {
 }
 
 Sample Sample::with_seeds_from(uint64_t seed) const {
+  if (seed == first_seed) return *this;
   Sample fresh{subject, subject ? "" : trouble, seed, from_seconds(value("recovery_time.p90")), {}, {}, figures};
   fresh.figures.fault_free.clear();
   fresh.figures.failures.clear();

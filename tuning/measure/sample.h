@@ -39,7 +39,8 @@ struct Sample {
   bool fails_without_faults() const;
   /// Whether results stop before the input does even without a failure.
   bool output_stalls() const;
-  /// The same setting without runs, for other seeds. Its maxima include the runs of this sample.
+  /// The same setting without runs, for other seeds. Its maxima include the runs of this sample. If these are
+  /// its seeds already, it is a copy with all runs.
   Sample with_seeds_from(uint64_t seed) const;
   /// Lets the maxima include the runs of `other`, a sample of the same setting, if it has other seeds.
   void include_in_maxima(const Sample& other);

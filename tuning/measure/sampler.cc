@@ -5,6 +5,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <cmath>
 #include <deque>
 
 #include "scenarios/suite/failure_model.h"
@@ -55,6 +56,8 @@ PlainRun run_in(const scenarios::ChildEnding& ending) {
 
 }  // namespace
 
+size_t fault_free_runs_for(size_t failures) { return std::min<size_t>((failures + 1) / 2, 9); }
+
 Sample Sampler::read(const std::vector<std::string>& choice, bool own_faults) {
   std::vector<std::string> settings = options_.settings;
   if (!own_faults) settings.emplace_back("faults=[]");
@@ -100,7 +103,6 @@ Sample Sampler::sample_of(RunSubject subject) {
     sample.figures.mean_phase = mean_of(phases);
   }
   sample.figures.pause_rate = pause_failover_rate(scenario);
-  if (barrier::is_barrier(scenario)) sample.figures.load = load_of(scenario);
   sample.figures.input_rate = input_rate(scenario);
   return sample;
 }
@@ -115,6 +117,8 @@ RunRequest Sampler::failure_request(const Sample& sample) const {
   const Duration known =
       sample.failures.empty() ? sample.expected_recovery : from_seconds(sample.value("recovery_time.p90"));
   request.recovery = known > 0_s ? known * 5 / 4 : 2 * (outage + request.checkpoint) + request.cycle;
+  for (const std::vector<RunFigures>* runs : {&sample.figures.failures, &sample.figures.other_failures})
+    request.gap = std::max(request.gap, from_seconds(quantile(figure_of(*runs, &RunFigures::output_gap), 1)));
   request.patience = 8 * (outage + request.cycle + 2 * request.checkpoint + 30_s);
   for (const Limit& limit : plan_.limits)
     if (limit.larger().constant() && limit.smaller().unit() == Unit::kSeconds)
@@ -127,6 +131,8 @@ void Sampler::append(Sample& sample, PlainRun run, bool failure) {
   RunFigures figures = failure ? failure_figures(scenario, run.result, options_.backfill)
                                : fault_free_figures(scenario, run.result, steady_span(*sample.subject, run.input));
   if (options_.backfill) figures.throughput = 1;
+  // The load needs a pilot, which takes up to seconds for a long interval, and most candidates never get a run.
+  if (barrier::is_barrier(scenario) && std::isnan(sample.figures.load)) sample.figures.load = load_of(scenario);
   (failure ? sample.figures.failures : sample.figures.fault_free).push_back(figures);
   work_ += run.work;
   run.result.progress = std::vector<scenarios::ProgressSample>();
@@ -158,9 +164,10 @@ bool Sampler::add_runs(const std::vector<Sample*>& samples, size_t count, bool f
       Planned& one = planned.emplace_back(Planned{sample, request.number});
       experiments.push_back(
           {&sample->scenario(),
-           fmt::format("{} {} {} {} {} {} {} {} {} {} {}", fmt::join(sample->subject->settings, " "), failure,
+           fmt::format("{} {} {} {} {} {} {} {} {} {} {} {}", fmt::join(sample->subject->settings, " "), failure,
                        request.seed, request.number, stretch, request.cycle.ns, request.checkpoint.ns,
-                       request.recovery.ns, request.patience.ns, request.needs_output, request.backfill),
+                       request.recovery.ns, request.gap.ns, request.patience.ns, request.needs_output,
+                       request.backfill),
            [sample, request, failure] {
              return encode((failure ? run_with_failure : run_fault_free)(*sample->subject, request));
            },
@@ -183,6 +190,10 @@ bool Sampler::add_fault_free(const std::vector<Sample*>& samples, size_t count, 
 
 bool Sampler::add_failures(const std::vector<Sample*>& samples, size_t count) {
   return add_runs(samples, count, true, 1);
+}
+
+bool Sampler::measure(const std::vector<Sample*>& samples, size_t failures) {
+  return add_fault_free(samples, fault_free_runs_for(failures)) && add_failures(samples, failures);
 }
 
 }  // namespace wavetank::tuning

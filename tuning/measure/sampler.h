@@ -11,6 +11,9 @@
 
 namespace wavetank::tuning {
 
+/// The fault-free runs that go with so many failures.
+size_t fault_free_runs_for(size_t failures);
+
 /// A function that simulates skips samples with an obstacle. It returns false if the budget or an interruption left
 /// runs undone; each sample then has those before its first missing one.
 class Sampler {
@@ -33,6 +36,8 @@ class Sampler {
   /// Both add runs until each sample has `count`. Failures need a fault-free run before them.
   bool add_fault_free(const std::vector<Sample*>& samples, size_t count, int64_t stretch = 1);
   bool add_failures(const std::vector<Sample*>& samples, size_t count);
+  /// Adds runs until each sample has these failures, and the fault-free runs that go with them.
+  bool measure(const std::vector<Sample*>& samples, size_t failures);
 
   /// PlainRun::work of all runs so far.
   uint64_t work() const { return work_; }

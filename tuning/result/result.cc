@@ -45,7 +45,8 @@ std::string in_words(Unit unit, double value) {
       if (value == 0) return "0 s";
       if (value >= kManyHoursInSeconds) return three_digits(value / 86400) + " d";
       if (value >= kManySeconds) return three_digits(value / 3600) + " h";
-      return for_people(Duration{std::llround(std::min(value, 9e9) * 1e9)});
+      // Seconds throughout, so that the times in a table can be compared at a glance.
+      return three_digits(value) + " s";
     case Unit::kBytes:
       return bytes_in_words(value);
     case Unit::kPerYear:

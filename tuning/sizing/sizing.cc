@@ -279,7 +279,7 @@ PlannedTune plan_sizing(const std::string& path, TuneOptions options) {
   PlannedTune planned = plan_tune(path, options);
   if (!has_limit)
     planned.complaints.emplace_back(
-        "--size needs a target, such as --subject-to \"latency.p99 < 5s\" --subject-to \"recovery_time.p90 < 90s\"");
+        "--size needs a limit, such as --subject-to \"latency.p99 < 5s\" --subject-to \"recovery_time.p90 < 90s\"");
   if (!planned.plan) return planned;
   if (const engine::SchedulerConfig& scheduler = pipeline::engine_of(planned.plan->base).scheduler; scheduler.adapts())
     planned.complaints.push_back(fmt::format(

@@ -1,0 +1,97 @@
+// Commands leave out the output files and the number of processes, which do not change a result.
+#include "tuning/next_command.h"
+
+#include <fmt/format.h>
+
+#include <cmath>
+
+#include "env/escape.h"
+#include "env/program_name.h"
+#include "tuning/assessment.h"
+#include "tuning/paste.h"
+
+namespace wavetank::tuning {
+namespace {
+
+/// A loosened limit leaves this multiple of the spread, because runs of other lengths give slightly other figures.
+constexpr double kLoosenedSpreads = 1.5;
+
+class TuneCommand {
+ public:
+  TuneCommand(const TunePlan& plan, const TuneOptions& options)
+      : text_(fmt::format("{} tune {}", program_command(), escape::shell(plan.base.path))) {
+    add_each("--set", options.settings);
+    if (options.seed != TuneOptions{}.seed) add("--seed").add(std::to_string(options.seed));
+    if (options.backfill) add("--backfill");
+  }
+
+  TuneCommand& add(std::string_view argument) {
+    text_ += " " + escape::shell(argument);
+    return *this;
+  }
+  TuneCommand& add_each(std::string_view option, const std::vector<std::string>& values) {
+    for (const std::string& value : values) add(option).add(value);
+    return *this;
+  }
+  const std::string& text() const { return text_; }
+
+ private:
+  std::string text_;
+};
+
+std::string command_with_limits(const TunePlan& plan, const TuneOptions& options, std::string_view flag) {
+  TuneCommand command(plan, options);
+  command.add(flag);
+  for (const Limit& limit : plan.limits) command.add("--subject-to").add(limit.text());
+  return command.text();
+}
+
+/// The next higher number with three significant digits.
+double rounded_up(double value) {
+  const double step = std::pow(10, std::floor(std::log10(value)) - 2);
+  return std::ceil(value / step) * step;
+}
+
+std::string loosened_limit(const Limit& limit, const LimitCheck& check, const Sample& sample) {
+  if (!check.too_close) return limit.text();
+  const double bound = check.value.value_or(0) + kLoosenedSpreads * limit_spread(limit, sample);
+  if (!limit.larger().constant() || bound <= 0) return {};
+  if (check.unit == Unit::kSeconds) return fmt::format("{} < {:g}s", check.figure, rounded_up(bound));
+  if (check.unit == Unit::kShare) return fmt::format("{} < {:g}%", check.figure, rounded_up(100 * bound));
+  return {};
+}
+
+}  // namespace
+
+std::string deciding_command(const TunePlan& plan, const TuneOptions& options) {
+  TuneCommand command(plan, options);
+  if (options.longest) command.add("--longest");
+  command.add_each("--param", options.parameters);
+  // An objective may begin with a minus sign.
+  if (!options.objective.empty()) command.add("--objective=" + options.objective);
+  command.add_each("--subject-to", options.limits);
+  for (const std::string& argument : options.further_arguments) command.add(argument);
+  return command.add("--until-decided").text();
+}
+
+std::string loosened_command(const TunePlan& plan, const TuneOptions& options, const Candidate& candidate,
+                             const Sample& sample) {
+  TuneOptions loosened = options;
+  loosened.parameters = choice_of(plan, candidate);
+  loosened.parameters.resize(plan.parameters.size());
+  loosened.limits.clear();
+  for (size_t index = 0; index < plan.limits.size(); ++index)
+    if (loosened.limits.emplace_back(loosened_limit(plan.limits[index], candidate.limits[index], sample)).empty())
+      return {};
+  return deciding_command(plan, loosened);
+}
+
+std::string longest_command(const TunePlan& plan, const TuneOptions& options) {
+  return command_with_limits(plan, options, "--longest");
+}
+
+std::string sizing_command(const TunePlan& plan, const TuneOptions& options) {
+  return command_with_limits(plan, options, "--size");
+}
+
+}  // namespace wavetank::tuning
