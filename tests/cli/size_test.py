@@ -52,7 +52,7 @@ class Size(unittest.TestCase):
         return done, json.loads((self.folder / "s.json").read_text())
 
     def test_recommends_a_spare_worker_and_plain_runs_confirm_it(self):
-        done, sizing = self.size(*LIMITS, "--html", "s.html")
+        done, sizing = self.size(*LIMITS, "--html", "s.html", "-v")
         self.assertEqual(done.returncode, 0, done.stdout)
         best = sizing["setups"][sizing["recommended"]]
         self.assertEqual((best["cores"], best["spare_workers"], best["verdict"]), (2, 1, "confirmed"))
@@ -65,7 +65,10 @@ class Size(unittest.TestCase):
         self.assertTrue(2 <= sizing["load"]["met_at"] < sizing["load"]["missed_at"] < 15, sizing["load"])
         self.assertIn("█", done.stderr)
         self.assertIn("Cost against recovery time", (self.folder / "s.html").read_text())
-        self.assertEqual(self.wavetank("report", "s.json").stdout, done.stdout)
+        self.assertEqual(self.wavetank("report", "s.json", "-v").stdout, done.stdout)
+        summary = self.wavetank("report", "s.json").stdout
+        self.assertIn("execution.checkpointing.interval: 4s", summary)
+        self.assertNotIn("Bottleneck", summary)
         command = next(line for line in done.stdout.splitlines() if " run job.yaml " in line)
         check = shlex.split(command)[1:]
         runs = self.wavetank(*check, "--set", "expect.recovery_time.max=40s")
@@ -87,7 +90,7 @@ class Size(unittest.TestCase):
         self.assertGreaterEqual(copied["machines"], 2 * (copied["workers"] + 3))
 
     def test_reports_the_best_so_far_when_interrupted(self):
-        command = [BINARY, "tune", "job.yaml", "--size", *LIMITS, "-j", "1", "--set", "cluster.workers.count=2"]
+        command = [BINARY, "tune", "job.yaml", "--size", *LIMITS, "-v", "-j1", "--set", "cluster.workers.count=2"]
         pipe = subprocess.PIPE
         with subprocess.Popen(command, cwd=self.folder, stdout=pipe, stderr=pipe, text=True) as tune:
             next(line for line in tune.stderr if "confirming" in line)
@@ -106,7 +109,7 @@ class Size(unittest.TestCase):
 
     def test_refuses_what_it_cannot_do(self):
         for arguments, message in [
-            ([], "--size needs a target"),
+            ([], "--size needs a limit"),
             ([*LIMITS, "--set", "engine.scheduler.mode=reactive"], "parallelism follows the workers"),
             (["--subject-to", "capacity_lost < 1%", "--set", "failures={}"], "need a failure rate"),
             ([*LIMITS, "--param", "cluster.workers.cores=1,2"], "takes no --param"),

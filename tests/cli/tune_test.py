@@ -62,10 +62,10 @@ class Tune(unittest.TestCase):
         )
 
     def tune(self, job, *parameters, runs=6, settings=(), options=(), jobs="1"):
-        """The finished process and the JSON that it wrote."""
+        """The finished process, with the full report, and the JSON that it wrote."""
         (self.folder / "job.yaml").write_text(job)
         arguments = [f"--param={one}" for one in parameters] + [f"--set={one}" for one in settings] + list(options)
-        done = self.wavetank("tune", "job.yaml", "--runs", str(runs), "-j", jobs, "--json", "t.json", *arguments)
+        done = self.wavetank("tune", "job.yaml", "--runs", str(runs), "-j", jobs, "--json", "t.json", "-v", *arguments)
         self.assertIn(done.returncode, (0, 1, 6), done.stderr)
         return done, json.loads((self.folder / "t.json").read_text())
 
@@ -79,8 +79,8 @@ class Tune(unittest.TestCase):
         self.assertEqual(first, tuning)
         self.assertEqual((tuning["date"], tuning["wall_time_ns"]), ("2026-03-01 14:05 UTC", 0))
         self.assertIn(f"execution.checkpointing.interval: {self.chosen(tuning)['values'][0]}", done.stdout)
-        self.assertLessEqual(max(len(line) for line in done.stdout.splitlines() if " --seed " not in line), 100)
-        again = self.wavetank("report", "t.json", "-o", "t.html")
+        self.assertLessEqual(max(map(len, self.wavetank("report", "t.json").stdout.splitlines())), 100)
+        again = self.wavetank("report", "t.json", "-v", "-o", "t.html")
         self.assertEqual((again.returncode, again.stdout), (0, done.stdout), again.stderr)
         self.assertIn(tuning["recommendation"]["words"][0].split(":")[0], (self.folder / "t.html").read_text())
         self.assertEqual(self.wavetank("report", "t.json", "--csv", "t.csv").returncode, 2)
@@ -96,7 +96,7 @@ class Tune(unittest.TestCase):
         settings = ["failures.mtbf=0s", "engine.checkpoint.min_pause=1s"]
         done, tuning = self.tune(FLINK_JOB, "execution.checkpointing.interval=2s,10s", runs=12, settings=settings)
         self.assertRegex(" ".join(done.stdout.split("\n\n")[0].split()),
-                         r"^In this simulation of flink-job .* interval of 10s, output stalls .* Checkpoint every 2s: ")
+                         r"^In this simulation of flink-job .* of 10s, the output gap .* Checkpoint every 2s: ")
         self.assertEqual([one["current"] for one in tuning["candidates"]], [False, True])
         self.assertIn("execution.checkpointing.min-pause: 1s", tuning["recommendation"]["flink_lines"])
 
@@ -251,7 +251,8 @@ class Tune(unittest.TestCase):
         _, tuning = longest_within(gap + 0.5, "5s,40s")
         self.assertEqual(self.chosen(tuning)["values"], ["5s"])
         self.assertEqual(tuning["candidates"][1]["limits"][0]["kind"], "undecided")
-        self.assertRegex((self.folder / "t.html").read_text(), rf'(?s)output_gap by {INTERVAL}.*<line class="limit"')
+        self.assertRegex((self.folder / "t.html").read_text(),
+                         r'(?s)output gap by execution.checkpointing.interval.*<line class="limit"')
 
     def test_the_sensitivity_predicts_what_a_changed_cost_does(self):
         intervals, options = f"{INTERVAL}=10s,40s", ["--subject-to", "recovery_time.max < 60s"]

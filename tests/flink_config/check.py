@@ -146,6 +146,7 @@ def class_path(folder: Path, flink: str, version: Version) -> str:
 def printed_lines(wavetank: str, flink: str, case: Case) -> list[str]:
     """The Flink section of the terminal output, as a user would copy it."""
     command = [wavetank, "tune", str(HERE / "job.yaml"), "--set", f"flink_version={flink}", "--runs", "24", "-j", "1"]
+    command.append("--verbose")
     for key, value in case.tuned.items():
         command += ["--param", f"{key}={value}"]
     done = subprocess.run(command, capture_output=True, text=True, check=False)

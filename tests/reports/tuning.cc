@@ -154,7 +154,7 @@ TEST(TuneFigures, are_written_as_people_write_them) {
   EXPECT_EQ(tuning::in_words(tuning::Unit::kShare, tuning::Estimate{0.021, 0.0192, 0.0231, true, 32}, " to "),
             "2.10 % (1.92 to 2.31 %)");
   EXPECT_EQ(tuning::in_words(tuning::Unit::kSeconds, tuning::Estimate{1.2, 0.95, 1.4, true, 32}, " to "),
-            "1.20 s (950 ms to 1.40 s)");
+            "1.20 s (0.95 to 1.40 s)");
 }
 
 /// Texts between the tags of a page.
@@ -173,11 +173,11 @@ std::string words_of(const std::string& page) {
 
 TEST(TuneReport, terminal_and_page_have_the_same_figures) {
   tuning::Tuning tuning = example_tuning();
-  tuning.candidates[2].metrics[4].estimate = estimated(248.5, 1);
+  tuning.candidates[2].metrics[4].estimate = estimated(248.2, 1);
   const std::string terminal = render_tuning(tuning, {.verbose = true});
   const std::string page = words_of(html_page(tuning, "build"));
-  for (const char* figure : {"1.77 % (1.57–1.97)", "4 min 9 s / 2 min 59 s", "2 min 8 s", "1.18 s", "93.4 s",
-                             "4 min 20 s", "Confirmed with new seeds on 16 failures",
+  for (const char* figure : {"1.77 % (1.57–1.97)", "248 s / 179 s", "128 s", "1.18 s", "93.4 s", "260 s",
+                             "Confirmed with new seeds on 16 failures",
                              "? undecided: recovery_time.p99 &lt; 200s (166 s; inconclusive: have 32, need 299)"}) {
     EXPECT_NE(page.find(figure), std::string::npos) << figure;
     std::string plain = figure;
@@ -216,6 +216,60 @@ TEST(TuneReport, what_was_not_measured_is_no_figure_anywhere) {
   for (const std::string* document : {&text, &page})
     for (const char* invented : {"0 ns", "nan (", "100 % ("})
       EXPECT_EQ(document->find(invented), std::string::npos) << invented;
+}
+
+Tuning decided_tuning() {
+  Tuning tuning = example_tuning();
+  tuning.parameters[0].user_key = "execution.checkpointing.interval";
+  tuning.answer = {"In this simulation of orders, a worker fails and returns after 20s."};
+  tuning.limits = {"output_gap < 5min"};
+  const auto limit = [&](Candidate& candidate) {
+    const double gap = find_metric(candidate, "output_gap")->estimate.value;
+    const auto kind = gap < 300 ? LimitCheck::Kind::kMet : LimitCheck::Kind::kBroken;
+    candidate.limits = {{tuning.limits[0], kind, "", 16, 0, "output_gap", Unit::kSeconds, gap, 300}};
+    if (kind == LimitCheck::Kind::kBroken) candidate.fate = Candidate::Fate::kUnfit;
+  };
+  for (size_t place = 1; place < tuning.candidates.size(); ++place) limit(tuning.candidates[place]);
+  limit(tuning.recommendation.fresh);
+  tuning.recommendation.words.clear();
+  tuning.decision = {.kind = Decision::Kind::kDecided,
+                     .headline = "execution.checkpointing.interval: 128s",
+                     .reasons = {"128s has the lowest capacity lost within the limit."},
+                     .lines = tuning.recommendation.flink_lines,
+                     .next_step = "Paste into the Flink configuration"};
+  return tuning;
+}
+
+TEST(TuneSummary, has_a_row_for_each_candidate_and_ends_with_the_verdict) {
+  expect_golden("tuning-summary.txt", render_tuning(decided_tuning(), {}));
+}
+
+TEST(TuneSummary, keeps_its_length_and_the_answer_among_many_candidates) {
+  Tuning tuning = decided_tuning();
+  const std::string few = render_tuning(tuning, {});
+  tuning.candidates.resize(48, tuning.candidates.back());
+  const std::string many = render_tuning(tuning, {});
+  EXPECT_EQ(std::ranges::count(many, '\n'), std::ranges::count(few, '\n') + 2);
+  for (const char* kept : {"→  128s", "42 more candidates"}) EXPECT_NE(many.find(kept), std::string::npos) << many;
+}
+
+TEST(TuneSummary, every_report_gives_the_recommendation_only_its_confirmed_figure) {
+  const Tuning tuning = decided_tuning();
+  for (const std::string& text :
+       {render_tuning(tuning, {}), render_tuning(tuning, {.verbose = true}), html_page(tuning, "build")}) {
+    EXPECT_NE(text.find("1.88 %"), std::string::npos);
+    EXPECT_EQ(text.find("1.77 %"), std::string::npos);
+  }
+}
+
+TEST(TuneSummary, control_characters_do_not_reach_the_terminal) {
+  Tuning tuning = decided_tuning();
+  Decision& decision = tuning.decision;
+  decision.headline = decision.reasons[0] = decision.next_step = decision.lines[0] = tuning.answer[0] = "a\x1b[2Jb";
+  tuning.candidates[0].trouble = tuning.candidates[1].values[0] = decision.command = decision.headline;
+  EXPECT_EQ(render_tuning(tuning, {}).find('\x1b'), std::string::npos);
+  decision.lines.clear();
+  EXPECT_EQ(render_tuning(tuning, {}).find('\x1b'), std::string::npos);
 }
 
 TEST(TuneJson, what_is_written_reads_back_as_the_same) {
