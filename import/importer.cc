@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "env/text.h"
+#include "import/files/api_versions.h"
 
 namespace wavetank::imports {
 namespace {
@@ -77,14 +78,25 @@ Result<void> read_settings(const Importer& importer, std::vector<TextFile> files
   return importer.resolve(files, inputs);
 }
 
+bool is_strimzi(const Resource& resource) { return is_among(resource.kind(), "Kafka KafkaNodePool KafkaTopic"); }
+
+/// Whether `importer` reads `resource` whichever workload is selected.
+bool accompanies_workload(const Resource& resource, const Importer& importer) {
+  if (is_strimzi(resource)) return importer.name != "celery";
+  if (resource.kind() == "FlinkSessionJob") return importer.name == "flink";
+  return is_among(resource.kind(), "ConfigMap HorizontalPodAutoscaler ScaledObject");
+}
+
 Result<void> read_manifests(const Importer& importer, const std::vector<TextFile>& manifests,
                             const Properties& variables, RealInputs& inputs) {
   const Result<std::vector<Resource>> resources = resources_in(manifests);
   if (!resources) return tl::unexpected(resources.error());
+  for (const Resource& resource : *resources)
+    if (accompanies_workload(resource, importer))
+      if (Result<void> known = check_api_version(resource); !known) return known;
   if (Result<void> read = read_strimzi(*resources, inputs.topics); !read) return read;
   Result<Pods> pods = read_pods(*resources, variables, inputs.selection, importer.workers);
   if (!pods) return tl::unexpected(pods.error());
-  const auto is_strimzi = [](const Resource& each) { return is_among(each.kind(), "Kafka KafkaNodePool KafkaTopic"); };
   if (!manifests.empty() && pods->kind.empty() && pods->embedded.empty() &&
       std::ranges::none_of(*resources, is_strimzi))
     return manifests.front().error(0,

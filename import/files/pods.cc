@@ -11,6 +11,7 @@
 
 #include "env/escape.h"
 #include "env/text.h"
+#include "import/files/api_versions.h"
 
 namespace wavetank::imports {
 namespace {
@@ -28,10 +29,25 @@ std::set<std::string> workload_names(const std::vector<Pods>& candidates) {
   return names;
 }
 
+bool runs_job_manager(const Pods& pods) { return pods.runs("jobmanager") || pods.runs("standalone-job"); }
+
+/// Checks the workloads that the import reads. The others may have any version.
+Result<void> check_workload_versions(const std::vector<Resource>& all, const std::vector<Pods>& offered,
+                                     const Pods& selected) {
+  for (const Pods& pods : offered) {
+    const bool is_selected = pods.place == selected.place && pods.name == selected.name;
+    if (!is_selected && !(selected.runs("taskmanager") && runs_job_manager(pods))) continue;
+    for (const Resource& resource : all)
+      if (resource.place() == pods.place && resource.name() == pods.name)
+        if (Result<void> known = check_api_version(resource); !known) return known;
+  }
+  return {};
+}
+
 /// The JobManager's configuration decides checkpoints and restarts, also if its TaskManagers have another.
 void add_job_manager_files(const std::vector<Pods>& all, Pods& pods) {
   std::vector<Pods> managers = all;
-  std::erase_if(managers, [](const Pods& each) { return !each.runs("jobmanager") && !each.runs("standalone-job"); });
+  std::erase_if(managers, [](const Pods& each) { return !runs_job_manager(each); });
   if (!pods.runs("taskmanager") || managers.empty()) return;
   if (managers.size() > 1)
     return pods.findings.unresolved("jobmanager.options", "several workloads run a JobManager; give only one");
@@ -43,7 +59,8 @@ void name_other_resources(const std::vector<Resource>& all, Pods& pods) {
   for (const Resource& resource : all) {
     const std::string& kind = resource.kind();
     if (is_among(kind, "HorizontalPodAutoscaler ScaledObject") &&
-        resource.at("spec.scaleTargetRef.name").text == pods.name)
+        (resource.at("spec.scaleTargetRef.name").text == pods.name ||
+         resource.at("spec.scaleTargetRef.deploymentName").text == pods.name))
       pods.findings.unresolved(kind + ".spec", resource.place() + ": the model does not change the replicas");
     if (kind == "FlinkSessionJob")
       pods.findings.unresolved(kind + ".spec", resource.place() + ": its parallelism and options are not read");
@@ -102,6 +119,8 @@ Result<Pods> read_pods(const std::vector<Resource>& all, const Properties& varia
                                   "`kubectl kustomize` or `docker compose config`",
                                   left[1].place, left[0].place));
   Pods& pods = left.front();
+  if (const Result<void> known = check_workload_versions(all, offered, pods); !known)
+    return tl::unexpected(known.error());
   if (workload_names(offered).size() > 1)
     pods.findings.not_simulated(fmt::format("the workloads other than '{}'", escape::excerpt(pods.name)));
   add_job_manager_files(offered, pods);

@@ -90,7 +90,8 @@ class Gate(Importing):
         def deploy(**job: str) -> None:
             spec = {"flinkConfiguration": dict(line.split(": ") for line in CONFIG.splitlines()), "job": job}
             (self.folder / "flink.yaml").write_text(
-                json.dumps({"apiVersion": "v1", "kind": "FlinkDeployment", "metadata": {"name": "job"}, "spec": spec})
+                json.dumps({"kind": "FlinkDeployment", "apiVersion": "flink.apache.org/v1beta1", "spec": spec,
+                            "metadata": {"name": "job"}})
             )
 
         deploy(upgradeMode="last-state")

@@ -6,7 +6,7 @@ import re
 import sys
 import unittest
 
-from importing import FILES, Importing
+from importing import API_VERSIONS, FILES, Importing
 
 BATCH = "spring.kafka.consumer.max-poll-records"
 PROFILES = f"{BATCH}: 10\n---\nspring.config.activate.on-profile: prod & eu\n{BATCH}: 50\n"
@@ -33,7 +33,7 @@ CLIENT_LOG = """\
 
 
 def resource(kind, name, **fields):
-    return json.dumps({"apiVersion": "v1", "kind": kind, "metadata": {"name": name}, **fields}) + "\n"
+    return json.dumps({"apiVersion": API_VERSIONS[kind], "kind": kind, "metadata": {"name": name}, **fields}) + "\n"
 
 
 def deployment(name="app", replicas=3, volumes=(), **container):

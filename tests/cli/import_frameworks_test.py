@@ -3,7 +3,7 @@
 
 import json
 
-from importing import Importing
+from importing import API_VERSIONS, Importing
 from model_runs import INCONCLUSIVE, ModelCase, main
 
 BINDING = "spring.cloud.stream.bindings.bill-in-0.group=bill\n"
@@ -13,7 +13,7 @@ STATELESS = ["workload.rate=5/s", "job.state=0B"]
 
 
 def manifest(kind, **spec):
-    return json.dumps({"apiVersion": "v1", "kind": kind, "metadata": {"name": "a"}, "spec": spec}) + "\n"
+    return json.dumps({"apiVersion": API_VERSIONS[kind], "kind": kind, "metadata": {"name": "a"}, "spec": spec}) + "\n"
 
 
 class Clients(Importing):

@@ -14,6 +14,9 @@ FILES = Path(__file__).resolve().parents[1] / "import/files"
 STREAM = ["workload.rate=100/s", "job.state=1MB"]
 NUMBERS = {"flink": STREAM, "kafka-streams": STREAM, "kafka-consumer": STREAM[:1], "spark": [],
            "celery": ["workload.rate=5/s", "celery.task.duration=10s"]}
+API_VERSIONS = {"ConfigMap": "v1", "Deployment": "apps/v1", "SparkApplication": "sparkoperator.k8s.io/v1beta2",
+                "FlinkDeployment": "flink.apache.org/v1beta1",
+                **dict.fromkeys(("Kafka", "KafkaNodePool", "KafkaTopic"), "kafka.strimzi.io/v1beta2")}
 
 
 class Importing(unittest.TestCase):
