@@ -9,6 +9,7 @@
 #include "import/files/pods.h"
 #include "import/files/topics.h"
 #include "import/job_draft.h"
+#include "scenarios/linked_line.h"
 
 namespace wavetank::imports {
 
@@ -26,6 +27,8 @@ struct RealInputs {
   std::vector<std::string> copied;     ///< the paths of graphs and topic descriptions, which a scenario cannot link
   Choices findings;                    ///< what reading has left out, left open, or found to have no effect
   std::string_view also_printed = {};  ///< follows Importer::printed, for the framework that the files show
+  /// How these files write each setting of the key table. Importer::resolve fills it in.
+  std::vector<scenarios::LinkedLine> lines = {};
 };
 
 struct Importer {

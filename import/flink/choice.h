@@ -49,6 +49,8 @@ void choose_checkpoints(const FlinkJob& job, double tasks_as_one, FlinkChoices& 
 bool state_size_is_partial(const FlinkJob& job);
 
 void choose_restart(const FlinkJob& job, FlinkChoices& choices);
+/// The platform on which Flink starts TaskManagers itself; "" if nothing shows one.
+std::string active_resource_manager(const FlinkJob& job, FlinkChoices& choices);
 /// The profile, heartbeats, slots and high availability.
 void choose_runtime(const FlinkJob& job, FlinkChoices& choices);
 /// Names the modes of the cluster that are not simulated, such as the adaptive scheduler.

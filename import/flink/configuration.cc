@@ -21,6 +21,7 @@ constexpr OptionKeys kReadOptions[] = {
     {"metrics.fetcher.update-interval"},
     {"resourcemanager.standalone.start-up-time"},
     {"scheduler-mode"},
+    {"slotmanager.redundant-taskmanager-num"},
     {"state.backend.type", "state.backend"},
     {"taskmanager.network.memory.buffer-debloat.enabled"},
     {"taskmanager.network.memory.buffers-per-channel"},

@@ -88,7 +88,9 @@ void name_remaining_settings(const FlinkJob& job, FlinkChoices& choices) {
       "settings that Flink does not report: the connectors' guarantees and transaction timeout, watermark strategies, "
       "and other options set in the job");
   // /taskmanagers and the job graph have the values that are in effect.
-  for (const char* name : {"taskmanager.numberOfTaskSlots", "parallelism.default"}) choices.options().take(name);
+  for (const char* name :
+       {"taskmanager.numberOfTaskSlots", "parallelism.default", "slotmanager.redundant-taskmanager-num"})
+    choices.options().take(name);
   name_other_options(choices);
   if (!job.missing.empty())
     choices.not_simulated(fmt::format("whatever these missing responses contain: {}", fmt::join(job.missing, ", ")));

@@ -33,19 +33,6 @@ void choose_heartbeat(const FlinkJob& job, FlinkChoices& choices) {
                    "heartbeat.rpc-failure-threshold is -1 (off): only the timeout applies");
 }
 
-/// What shows that Flink starts TaskManagers itself; "" if nothing does. In application mode execution.target is
-/// "embedded" on every platform.
-std::string active_resource_manager(const FlinkJob& job, FlinkChoices& choices) {
-  const auto target = choices.options().take("execution.target");
-  const std::string platform = target ? lower_case(target->value) : "";
-  const auto worker_named = [&](auto matches) { return std::ranges::any_of(job.workers, matches, &FlinkWorker::id); };
-  if (platform.starts_with("yarn") || worker_named([](const std::string& id) { return id.starts_with("container_"); }))
-    return "YARN";
-  const bool kubernetes = platform.starts_with("kubernetes") ||
-                          job.configuration.has_key("kubernetes.internal.jobmanager.entrypoint.class");
-  return kubernetes ? "native Kubernetes" : "";
-}
-
 void choose_slots(const FlinkJob& job, FlinkChoices& choices) {
   choices.import_option("slot.request.timeout");
   const auto set = choices.options().take("resourcemanager.standalone.start-up-time");
@@ -91,6 +78,18 @@ void choose_failover(const FlinkJob& job, FlinkChoices& choices) {
 }
 
 }  // namespace
+
+// In application mode execution.target is "embedded" on every platform.
+std::string active_resource_manager(const FlinkJob& job, FlinkChoices& choices) {
+  const auto target = choices.options().take("execution.target");
+  const std::string platform = target ? lower_case(target->value) : "";
+  const auto worker_named = [&](auto matches) { return std::ranges::any_of(job.workers, matches, &FlinkWorker::id); };
+  if (platform.starts_with("yarn") || worker_named([](const std::string& id) { return id.starts_with("container_"); }))
+    return "YARN";
+  const bool kubernetes = platform.starts_with("kubernetes") ||
+                          job.configuration.has_key("kubernetes.internal.jobmanager.entrypoint.class");
+  return kubernetes ? "native Kubernetes" : "";
+}
 
 void choose_runtime(const FlinkJob& job, FlinkChoices& choices) {
   choose_profile(job, choices);

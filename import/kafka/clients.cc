@@ -9,15 +9,11 @@
 
 #include "env/escape.h"
 #include "env/text.h"
+#include "import/kafka/client_lines.h"
 #include "import/kafka/jvm.h"
 
 namespace wavetank::imports {
 namespace {
-
-bool is_producer_setting(const std::string& name) {
-  return is_among(name,
-                  "acks enable.idempotence linger.ms delivery.timeout.ms transaction.timeout.ms transactional.id");
-}
 
 bool is_client_setting(const std::string& key) {
   return keys::find_real("kafka-streams", key) != nullptr || keys::find_real("kafka-consumer", key) != nullptr ||
@@ -87,10 +83,10 @@ Result<ClientSettings> plain_settings(const std::vector<TextFile>& files, const 
   return settings;
 }
 
-Result<ClientSettings> framework_settings(const std::vector<TextFile>& files, const RealInputs& inputs, bool streams) {
+ClientFramework framework_of(const std::vector<TextFile>& files, const RealInputs& inputs) {
   std::string names = "\n";
   for (const TextFile& file : files) {
-    if (is_actuator_response(file)) return spring_settings(files, inputs, streams);
+    if (is_actuator_response(file)) return ClientFramework::kSpring;
     for (const auto& document : configuration_documents(file).value_or(std::vector<std::vector<Property>>()))
       for (const Property& property : document) names += property.key + "\n";
   }
@@ -102,9 +98,16 @@ Result<ClientSettings> framework_settings(const std::vector<TextFile>& files, co
   // Spring's serializers have settings among those of a plain client.
   names = replaced(replaced(lower_case(names), "\nspring.json.", "\n"), "\nspring.deserializer.", "\n");
   const auto has = [&](const char* prefix) { return mentions(names, std::string("\n") + prefix); };
-  if (has("quarkus.") || has("mp.messaging.") || has("%") || has("kafka-streams."))
-    return quarkus_settings(files, inputs, streams);
-  return has("spring.") ? spring_settings(files, inputs, streams) : plain_settings(files, inputs, streams);
+  if (has("quarkus.") || has("mp.messaging.") || has("%") || has("kafka-streams.")) return ClientFramework::kQuarkus;
+  if (has("spring.cloud.stream.")) return ClientFramework::kCloudStream;
+  return has("spring.") ? ClientFramework::kSpring : ClientFramework::kNone;
+}
+
+Result<ClientSettings> framework_settings(ClientFramework framework, const std::vector<TextFile>& files,
+                                          const RealInputs& inputs, bool streams) {
+  if (framework == ClientFramework::kNone) return plain_settings(files, inputs, streams);
+  if (framework == ClientFramework::kQuarkus) return quarkus_settings(files, inputs, streams);
+  return spring_settings(files, inputs, streams);
 }
 
 /// The row whose name, with or without its unit, ends `letters`.
@@ -156,6 +159,11 @@ const RemainingRules& kafka_rules() {
           "*max.block.ms *group.protocol *task.assignor.class *cleanup.on* *state.cleanup.delay.ms *offset.store "
           "*processing.guarantee *reset*offsets *unprocessed-record-max-age*"};
   return kRules;
+}
+
+bool is_producer_setting(const std::string& name) {
+  return is_among(name,
+                  "acks enable.idempotence linger.ms delivery.timeout.ms transaction.timeout.ms transactional.id");
 }
 
 Properties consumer_with_producer(const Properties& consumer, const Properties& producer) {
@@ -221,7 +229,8 @@ Result<void> resolve_kafka_settings(const std::vector<TextFile>& files, RealInpu
   const Properties logged = logged_settings(logs, streams, inputs.selection);
   if (!logs.empty() && logged.all().empty())
     return logs.front().error(0, fmt::format("the log has no \"{}Config values\"", streams ? "Streams" : "Consumer"));
-  Result<ClientSettings> settings = framework_settings(written, inputs, streams);
+  const ClientFramework framework = framework_of(written, inputs);
+  Result<ClientSettings> settings = framework_settings(framework, written, inputs, streams);
   if (!settings) return tl::unexpected(settings.error());
   if (!logs.empty()) {
     // The clients log every setting that they use, so the files only add what the framework applies itself.
@@ -240,6 +249,7 @@ Result<void> resolve_kafka_settings(const std::vector<TextFile>& files, RealInpu
       std::ranges::none_of(inputs.custom, concerns_kafka))
     return files.front().error(0, fmt::format("the file sets nothing for {}", kafka_system(streams)));
   inputs.settings = settings->client;
+  inputs.lines = client_lines(written, inputs, framework, streams);
   inputs.findings.add_findings(settings->findings);
   return {};
 }

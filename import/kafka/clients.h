@@ -30,6 +30,7 @@ inline constexpr const char* kLoggedId = "(logged)";
 const RemainingRules& kafka_rules();
 inline const char* kafka_system(bool streams) { return streams ? "kafka-streams" : "kafka-consumer"; }
 
+bool is_producer_setting(const std::string& name);
 /// The settings of a consumer and of its producer in one set. Those that both have, with different values, stay apart.
 Properties consumer_with_producer(const Properties& consumer, const Properties& producer);
 

@@ -10,6 +10,7 @@
 #include "env/text.h"
 #include "import/python/program.h"
 #include "import/remaining.h"
+#include "import/systems/celery_lines.h"
 
 namespace wavetank::imports {
 namespace {
@@ -250,6 +251,22 @@ void account_for_other_names(const PythonProgram& program, const PythonValue& ob
         settings.set("worker_concurrency", {count->key, "", count->place, "is set only in a class that is not used"});
 }
 
+/// `known` is whether the code shows the namespace. Otherwise the names of `object` do.
+CeleryNaming naming_of(const PythonProgram& program, const PythonValue& object, bool known) {
+  const auto has_name = [&](auto matches) {
+    return std::ranges::any_of(object, [&](const auto& each) { return matches(each.first); });
+  };
+  if (has_name([](const std::string& name) { return name.starts_with("CELERY."); })) return {.in_dictionary = true};
+  if (!program.source && program.creates_application && !has_celery_names(object)) return {.has_object = false};
+  if (const std::string given = known && program.name_space ? program.name_space->value : ""; !given.empty())
+    return {.name_space = given.ends_with('_') ? given : given + "_"};
+  if (!known && !object.contains("BROKER_URL") &&
+      has_name([](const std::string& name) { return !name_in_namespace(name, "CELERY").empty(); }))
+    return {.name_space = "CELERY_"};
+  return {.old_names = !has_name(is_current_name) &&
+                       has_name([](const std::string& name) { return !name_for_old(name).empty(); })};
+}
+
 Result<void> read_python_settings(const std::vector<TextFile>& files, Properties& environment, RealInputs& inputs) {
   const Result<PythonProgram> program = read_python_program(files, environment);
   if (!program) return tl::unexpected(program.error());
@@ -260,6 +277,8 @@ Result<void> read_python_settings(const std::vector<TextFile>& files, Properties
   inputs.settings =
       known ? settings_in(*object, name_space ? name_space->value : "") : settings_in_any_namespace(*object);
   apply_changes(*program, inputs.settings);
+  std::ranges::move(celery_lines(naming_of(*program, *object, known), *program, inputs.settings),
+                    std::back_inserter(inputs.lines));
   inputs.settings.add_all(common_retry_options(program->task_options));
   account_for_other_names(*program, *object, inputs);
   return {};
@@ -284,6 +303,8 @@ Result<void> resolve_celery_settings(const std::vector<TextFile>& files, RealInp
     return inspected_settings(*printed).map(
         [&](const PythonValue& all) { inputs.settings = settings_in_any_namespace(all); });
   }
+  if (inputs.pods.kind == "Compose")
+    inputs.lines.push_back({"terminationGracePeriodSeconds", "# Compose: stop_grace_period: ", "s"});
   Properties environment = inputs.pods.environment;
   if (Result<void> read = read_python_settings(files, environment, inputs); !read) return read;
   PythonValue unread = environment.remaining();

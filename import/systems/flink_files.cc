@@ -10,6 +10,7 @@
 #include "import/flink/choice.h"
 #include "import/flink/secrets.h"
 #include "import/remaining.h"
+#include "import/systems/flink_lines.h"
 #include "import/systems/sql_plan.h"
 #include "import/systems/sql_script.h"
 
@@ -78,6 +79,7 @@ Result<void> resolve_flink_options(const std::vector<TextFile>& files, RealInput
         all.push_back({word.substr(2, equals - 2), word.substr(equals + 1), inputs.pods.place});
     }
   resolve_in_order(all, inputs);
+  inputs.lines = flink_option_lines(inputs);
   return {};
 }
 
@@ -106,6 +108,20 @@ void choose_task_managers(const RealInputs& inputs, FlinkChoices& choices) {
   if (!choices.has("cluster.workers.count") || (choices.given(parallelism) && pods.kind == "FlinkDeployment"))
     choices.choose("cluster.workers.count", std::to_string((choices.value_of(parallelism, 1u) + slots - 1) / slots),
                    Basis::kDerived, "parallelism / slots");
+}
+
+/// Flink keeps redundant TaskManagers only where it starts TaskManagers itself.
+void add_redundant_task_managers(const FlinkJob& job, FlinkChoices& choices) {
+  const std::string key = "cluster.workers.count";
+  const std::optional<Property> set = choices.options().take("slotmanager.redundant-taskmanager-num");
+  if (!set || choices.given(key)) return;
+  if (active_resource_manager(job, choices).empty())
+    return choices.without_effect(set->key, set->place + ": it needs native Kubernetes or YARN", false);
+  uint32_t redundant = 0;
+  if (!parse_option(set->value, redundant)) return choices.ask(key, "VALUE", set->from() + ": expected a whole number");
+  if (redundant != 0)
+    choices.choose(key, std::to_string(uint64_t{choices.value_of(key, 1u)} + redundant), Basis::kDerived,
+                   set->from() + ", besides the TaskManagers that the job needs");
 }
 
 /// Two differences from Flink depend on how the TaskManagers are run.
@@ -158,6 +174,7 @@ void choose_flink_settings(RealInputs& inputs, Choices& result) {
     choices.ask("engine.checkpoint.interval", "1min",
                 "execution.checkpointing.interval is not set; see the job's code");
   choose_task_managers(inputs, choices);
+  add_redundant_task_managers(job, choices);
   choose_runtime(job, choices);
   rule_out_flink_differences(inputs, choices);
   choose_restart(job, choices);

@@ -33,12 +33,14 @@ Result<bool> recognises_spark_defaults(const TextFile& file) {
                              [](const Property& each) { return each.key.starts_with("spark."); });
 }
 
+/// These win over `--conf`.
+constexpr std::pair<std::string_view, const char*> kSubmitOptions[] = {{"--master", "spark.master"},
+                                                                       {"--num-executors", "spark.executor.instances"},
+                                                                       {"--executor-cores", "spark.executor.cores"},
+                                                                       {"--total-executor-cores", "spark.cores.max"}};
+
 /// The options of `spark-submit` win over the files.
 void read_submit_options(const Command& command, const std::string& place, std::vector<Property>& all) {
-  constexpr std::pair<std::string_view, const char*> kOptions[] = {{"--master", "spark.master"},
-                                                                   {"--num-executors", "spark.executor.instances"},
-                                                                   {"--executor-cores", "spark.executor.cores"},
-                                                                   {"--total-executor-cores", "spark.cores.max"}};
   std::vector<Property> dedicated;
   for (size_t i = position_of_program(command, "spark-submit") + 1; i < command.size() && command[i].starts_with('-');
        ++i) {
@@ -50,10 +52,33 @@ void read_submit_options(const Command& command, const std::string& place, std::
                                                      : "";
     if (const size_t equals = value.find('='); is_among(option, "--conf -c") && equals != std::string::npos)
       all.push_back({value.substr(0, equals), value.substr(equals + 1), place});
-    for (const auto& [name, key] : kOptions)
+    for (const auto& [name, key] : kSubmitOptions)
       if (option == name) dedicated.push_back({key, value, place});
   }
   all.insert(all.end(), dedicated.begin(), dedicated.end());
+}
+
+bool has_submit_option(const Pods& pods, std::string_view option) {
+  return std::ranges::any_of(pods.commands, [&](const Command& command) {
+    return std::ranges::any_of(command,
+                               [&](const std::string& word) { return word.substr(0, word.find('=')) == option; });
+  });
+}
+
+/// The line that sets `name` where no other place overrides it.
+scenarios::LinkedLine spark_option_line(const std::string& name, const RealInputs& inputs) {
+  const Pods& pods = inputs.pods;
+  if (pods.kind == "SparkApplication") {
+    if (is_among(name, "spark.executor.instances spark.executor.cores"))
+      return {name, fmt::format("# Set spec.{}: ", name.substr(name.find('.') + 1))};
+    return {.name = name, .before = name + ": ", .only_strings = true};
+  }
+  if (name == "spark.executor.instances" && inputs.settings.value("spark.master").starts_with("spark:"))
+    return {name, "# Set spark.cores.max to the cores of ", " executors; a standalone master ignores their number."};
+  if (!pods.runs("spark-submit")) return {name, name + " "};
+  for (const auto& [option, key] : kSubmitOptions)
+    if (name == key && has_submit_option(pods, option)) return {name, fmt::format("{} ", option)};
+  return {name, fmt::format("--conf {}=", name)};
 }
 
 Result<void> resolve_spark_settings(const std::vector<TextFile>& files, RealInputs& inputs) {
@@ -62,6 +87,8 @@ Result<void> resolve_spark_settings(const std::vector<TextFile>& files, RealInpu
   for (const Command& command : inputs.pods.commands) read_submit_options(command, inputs.pods.place, all);
   std::erase_if(all, [](const Property& property) { return !property.key.starts_with("spark."); });
   resolve_in_order(all, inputs);
+  for (const keys::RealKey& row : keys::table_of("spark")->keys)
+    if (row.line.empty()) inputs.lines.push_back(spark_option_line(std::string(row.real), inputs));
   return {};
 }
 

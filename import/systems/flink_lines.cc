@@ -1,0 +1,58 @@
+// The precedence is the one with which flink_files.cc reads the options.
+#include "import/systems/flink_lines.h"
+
+#include <algorithm>
+
+#include "env/text.h"
+#include "import/systems/sql_script.h"
+
+namespace wavetank::imports {
+namespace {
+
+bool is_option_of_command(const std::string& key, const Pods& pods) {
+  return std::ranges::any_of(pods.commands, [&](const Command& command) {
+    return std::ranges::any_of(command, [&](const std::string& word) {
+      return word.starts_with("-D" + key + "=") || word.starts_with(key + "=");
+    });
+  });
+}
+
+/// The operator derives the parallelism from these fields, and overwrites parallelism.default. "" if there is none.
+std::string parallelism_field_line(const Pods& pods) {
+  if (pods.kind != "FlinkDeployment") return {};
+  if (pods.fields.find({"replicas"})) return "# Remove spec.taskManager.replicas, and set spec.job.parallelism: ";
+  return is_among(pods.fields.value("parallelism") + ".", ". 0.") ? "" : "# Set spec.job.parallelism: ";
+}
+
+scenarios::LinkedLine flink_option_line(const std::string& name, const std::vector<std::string>& spellings,
+                                        const Properties& script, const RealInputs& inputs) {
+  if (const std::optional<Property> set = script.find(spellings)) return {name, "SET '" + set->key + "' = '", "';"};
+  if (const std::string field = parallelism_field_line(inputs.pods); name == "parallelism.default" && !field.empty())
+    return {name, field};
+  const std::string key = inputs.settings.find(spellings).value_or(Property{name}).key;
+  if (is_option_of_command(key, inputs.pods)) return {name, "-D" + key + "="};
+  return {.name = name, .before = key + ": ", .only_strings = inputs.pods.kind == "FlinkDeployment"};
+}
+
+}  // namespace
+
+std::vector<scenarios::LinkedLine> flink_option_lines(const RealInputs& inputs) {
+  const Properties script = inputs.sql ? session_options(*inputs.sql) : Properties();
+  const std::string service =
+      inputs.settings.find({"high-availability.type", "high-availability", "recovery.mode"}).value_or(Property()).value;
+  const bool uses_zookeeper = mentions(lower_case(service), "zookeeper");
+  std::vector<scenarios::LinkedLine> lines;
+  for (const keys::RealKey& row : keys::table_of("flink")->keys) {
+    if (!row.line.empty() || (uses_zookeeper && row.real.starts_with("high-availability.kubernetes."))) continue;
+    for (const std::string& name : row.names()) {
+      // An earlier name of an option with words can have other values.
+      const bool same_values = row.form != keys::Form::kWord || !row.since.empty();
+      lines.push_back(flink_option_line(name, same_values ? row.names() : std::vector{name}, script, inputs));
+    }
+  }
+  for (const char* name : {"slotmanager.redundant-taskmanager-num", "resourcemanager.standalone.start-up-time"})
+    lines.push_back(flink_option_line(name, {name}, script, inputs));
+  return lines;
+}
+
+}  // namespace wavetank::imports
