@@ -13,6 +13,7 @@
 #include "scenarios/remedies.h"
 #include "scenarios/run/explanation.h"
 #include "scenarios/text/reader.h"
+#include "scenarios/time_limits.h"
 
 namespace wavetank::cli {
 namespace {
@@ -55,7 +56,8 @@ void record_trial(const RunResult& before, const RunResult& after, Remedy& remed
     // The simulation, and not the estimate, says which figure the remedy shortens.
     const Remedy::Figure deciding = scenarios::deciding_figure(before);
     for (const Remedy::Figure figure : {scenarios::other_figure(deciding), deciding})
-      if (remedy.shortens != Remedy::Figure::kNone && scenarios::shortens_notably(trial, figure))
+      if (remedy.shortens != Remedy::Figure::kNone && scenarios::bears_on_failure(before, figure) &&
+          scenarios::shortens_notably(trial, figure))
         remedy.shortens = figure;
     trial.gain = scenarios::saved_time(trial, remedy.shortens);
   }
@@ -92,8 +94,9 @@ bool try_each(const Scenario& scenario, const scenarios::SuiteOptions& options, 
     if (remedy.settings.empty()) continue;
     scenarios::ReadResult read = source.read(scenario, remedy.settings);
     if (!read.scenario) {
-      remedy.trial = {.before = remedy_figures(run),
-                      .error = "the scenario is then invalid: " + read.problems[0].message};
+      scenarios::RemedyTrial trial{.before = remedy_figures(run)};
+      trial.error = "the scenario is then invalid: " + read.problems[0].message;
+      remedy.trial = std::move(trial);
       continue;
     }
     read.scenario->load_after_recovery = scenario.load_after_recovery;

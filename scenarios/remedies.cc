@@ -7,6 +7,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "scenarios/time_limits.h"
+
 namespace wavetank::scenarios {
 namespace {
 
@@ -115,6 +117,15 @@ bool is_named_by_a_check(const Remedy& remedy, const RunResult& run) {
          });
 }
 
+bool is_time_limit(std::string_view invariant) {
+  return std::ranges::any_of(kTimeLimits, [&](const auto& limit) { return limit.first == invariant; });
+}
+
+bool bears_on_failure(const RunResult& run, Remedy::Figure figure) {
+  return std::ranges::count(run.findings, Verdict::kViolated, &Finding::verdict) == 0 || violates(run, "latency") ||
+         violates(run, figure == Remedy::Figure::kOutputGap ? "output-gap" : kRecoveryCheck);
+}
+
 Remedy::Figure deciding_figure(const RunResult& run) {
   const bool only_output = !violates(run, kRecoveryCheck) && (violates(run, "output-gap") || violates(run, "latency"));
   return only_output || run.episodes.empty() ? Remedy::Figure::kOutputGap : Remedy::Figure::kRecoveryTime;
@@ -124,8 +135,7 @@ void sort_remedies(const RunResult& run, std::vector<Remedy>& remedies) {
   const Remedy::Figure figure = deciding_figure(run);
   std::ranges::stable_sort(remedies, {}, [&](const Remedy& remedy) {
     if (!is_worth_advising(remedy)) return std::pair(5, 0_s);
-    if (is_named_by_a_check(remedy, run)) return std::pair(0, 0_s);
-    if (remedy.shortens == Remedy::Figure::kNone) return std::pair(1, 0_s);
+    if (remedy.shortens == Remedy::Figure::kNone || is_named_by_a_check(remedy, run)) return std::pair(1, 0_s);
     const int group = !helps(remedy, run) ? 4 : remedy.shortens == figure ? 2 : 3;
     return std::pair(group, 0_s - gain_of(remedy));
   });

@@ -6,6 +6,8 @@
 
 #include <algorithm>
 
+#include "scenarios/time_limits.h"
+
 namespace wavetank::systems {
 namespace {
 
@@ -20,6 +22,13 @@ std::string change_of(const std::vector<std::string>& settings) {
   return fmt::format("set {}", fmt::join(parts, " and "));
 }
 
+void add_once(const Remedy& remedy, std::vector<Remedy>& remedies) {
+  const auto same = [&](const Remedy& other) {
+    return other.settings == remedy.settings && (!remedy.settings.empty() || other.change == remedy.change);
+  };
+  if (std::ranges::none_of(remedies, same)) remedies.push_back(remedy);
+}
+
 }  // namespace
 
 RemedyList::RemedyList(const ScenarioSettings& settings, const scenarios::RunResult& run)
@@ -29,6 +38,10 @@ RemedyList::RemedyList(const ScenarioSettings& settings, const scenarios::RunRes
     if (std::ranges::count(episode_.faults, entry.id) != 0 && std::ranges::count(entry.roles, "worker") != 0)
       worker_loss_ = &entry;
   phases_ = phase_times(run, episode_);
+}
+
+bool RemedyList::fails_with(Symptom symptom) const {
+  return std::ranges::any_of(run_.findings, [&](const Finding& finding) { return shows(finding, symptom); });
 }
 
 bool RemedyList::hit(std::string_view role) const {
@@ -85,7 +98,9 @@ Saving RemedyList::resuming_earlier(Duration time) const {
 Remedy& RemedyList::add(Saving saving, Remedy remedy) {
   const bool small_for_recovery = scenarios::is_small_gain(saving.recovery, run_, Remedy::Figure::kRecoveryTime);
   const bool small_for_gap = scenarios::is_small_gain(saving.output_gap, run_, Remedy::Figure::kOutputGap);
-  const bool for_gap = small_for_recovery == small_for_gap
+  const bool either_helps = scenarios::bears_on_failure(run_, Remedy::Figure::kRecoveryTime) &&
+                            scenarios::bears_on_failure(run_, Remedy::Figure::kOutputGap);
+  const bool for_gap = small_for_recovery == small_for_gap || !either_helps
                            ? scenarios::deciding_figure(run_) == Remedy::Figure::kOutputGap
                            : small_for_recovery;
   remedy.shortens = for_gap ? Remedy::Figure::kOutputGap : Remedy::Figure::kRecoveryTime;
@@ -94,9 +109,13 @@ Remedy& RemedyList::add(Saving saving, Remedy remedy) {
   return entries_.back().remedy;
 }
 
-Remedy& RemedyList::add_urgent(Remedy remedy, std::string_view diagnosed) {
-  entries_.push_back({.remedy = std::move(remedy), .diagnosed = diagnosed});
+Remedy& RemedyList::add_urgent(Remedy remedy, std::vector<Symptom> answers, std::string_view diagnosed) {
+  entries_.push_back({.remedy = std::move(remedy), .answers = std::move(answers), .diagnosed = diagnosed});
   return entries_.back().remedy;
+}
+
+void RemedyList::extend_cure(std::string setting, std::string needed) {
+  cure_extensions_.emplace_back(std::move(setting), std::move(needed));
 }
 
 void RemedyList::set(Remedy& remedy, std::string_view key, const std::string& value) const {
@@ -107,34 +126,77 @@ void RemedyList::halve(Remedy& remedy, std::string_view key) const {
   set(remedy, key, format_option(settings_.get<Duration>(key) / 2));
 }
 
-void RemedyList::add_diagnosed(const Finding& violation, std::vector<Remedy>& remedies) const {
-  if (violation.setting.empty() && violation.cure.empty()) return;
-  const std::string key(violation.setting.empty() ? scenarios::key_of_setting(violation.cure[0]) : violation.setting);
-  if (std::ranges::any_of(entries_, [&](const Entry& entry) { return entry.diagnosed == key; }) ||
-      std::ranges::any_of(remedies, [&](const Remedy& remedy) { return scenarios::changes_key(remedy, key); }))
-    return;
-  Remedy remedy{
-      .purpose = fmt::format("address the failed check `{}`", violation.invariant),
-      .change = violation.cure.empty() ? fmt::format("follow its advice on `{}`", key) : change_of(violation.cure),
-      .id = std::string(scenarios::kDiagnosedRemedy)};
-  for (const std::string& setting : violation.cure)
+bool RemedyList::Entry::is_named_by(const Finding& violation) const {
+  return !violation.setting.empty() &&
+         (diagnosed == violation.setting || scenarios::changes_key(remedy, violation.setting));
+}
+
+bool RemedyList::Entry::helps_with(const Finding& violation) const {
+  if (remedy.shortens != Remedy::Figure::kNone) {
+    if (violation.invariant == "recovery-time") return remedy.shortens == Remedy::Figure::kRecoveryTime;
+    // A check that explains late output has found that the recovery is not the cause.
+    return shows(violation, Symptom::kSlow) && !is_diagnosed(violation) &&
+           (violation.invariant == "latency" || remedy.shortens == Remedy::Figure::kOutputGap);
+  }
+  // Wrong results can have several causes at once, but a job that fails for a known reason needs that one removed.
+  return std::ranges::any_of(answers, [&](Symptom symptom) {
+    const bool of_results = symptom != Symptom::kStalled && symptom != Symptom::kSlow;
+    return shows(violation, symptom) && (of_results || !is_diagnosed(violation));
+  });
+}
+
+std::vector<std::string> RemedyList::cure_of(const Finding& violation) const {
+  std::vector<std::string> cure = violation.cure;
+  if (cure.empty() && !violation.setting.empty() && settings_.text(violation.setting) == "false")
+    cure.push_back(violation.setting + "=true");
+  for (const auto& [setting, needed] : cure_extensions_)
+    if (std::ranges::count(cure, setting) != 0) cure.push_back(needed);
+  return cure;
+}
+
+Remedy RemedyList::diagnosed_remedy(const Finding& violation) const {
+  const std::vector<std::string> cure = cure_of(violation);
+  Remedy remedy{.purpose = fmt::format("address the failed check `{}`", violation.invariant),
+                .change = cure.empty() ? fmt::format("follow its advice on `{}`", violation.setting) : change_of(cure),
+                .id = std::string(scenarios::kDiagnosedRemedy)};
+  for (const std::string& setting : cure)
     set(remedy, scenarios::key_of_setting(setting), setting.substr(setting.find('=') + 1));
-  // Without settings, it only keeps an unrelated remedy out of the opening answer.
-  const auto is_notable = [&](const Remedy& other) {
-    return !scenarios::is_small_gain(other.estimated_gain, run_, other.shortens);
-  };
-  if (violation.cure.empty() && (std::ranges::none_of(remedies, is_notable) ||
-                                 std::ranges::count(remedies, Remedy::Figure::kNone, &Remedy::shortens) != 0))
-    return;
-  const auto later = std::ranges::find_if(remedies, [&](const Remedy& other) { return other.id != remedy.id; });
-  remedies.insert(later, std::move(remedy));
+  return remedy;
+}
+
+void RemedyList::add_answers(const Finding& violation, std::vector<Remedy>& remedies) const {
+  const auto named = std::ranges::find_if(entries_, [&](const Entry& entry) { return entry.is_named_by(violation); });
+  // A remedy that only saves time may change the right key by too little, so the check's own value wins.
+  const bool has_cure = !cure_of(violation).empty();
+  if (named != entries_.end() && (named->remedy.shortens == Remedy::Figure::kNone || !has_cure))
+    add_once(named->remedy, remedies);
+  else if (is_diagnosed(violation))
+    add_once(diagnosed_remedy(violation), remedies);
+  // Saving time does nothing for a recovery that never ends.
+  for (const Entry& entry : entries_)
+    if (entry.helps_with(violation) && (entry.remedy.shortens == Remedy::Figure::kNone || phases_are_known()))
+      add_once(entry.remedy, remedies);
 }
 
 std::vector<Remedy> RemedyList::ranked() const {
-  std::vector<Remedy> remedies;
-  for (const Entry& entry : entries_) remedies.push_back(entry.remedy);
+  std::vector<const Finding*> violations;
   for (const Finding& finding : run_.findings)
-    if (finding.verdict == Verdict::kViolated) add_diagnosed(finding, remedies);
+    if (finding.verdict == Verdict::kViolated) violations.push_back(&finding);
+  std::ranges::stable_partition(violations, [](const Finding* each) { return !shows(*each, Symptom::kSlow); });
+  std::vector<Remedy> remedies;
+  for (const Finding* const violation : violations) add_answers(*violation, remedies);
+  const bool accompanied = std::ranges::any_of(remedies, [](const Remedy& remedy) {
+    return remedy.shortens == Remedy::Figure::kNone && remedy.id != scenarios::kDiagnosedRemedy;
+  });
+  for (const Entry& entry : entries_)
+    if (violations.empty() || (entry.remedy.companion && accompanied)) add_once(entry.remedy, remedies);
+  // A mere pointer to a check's advice is there to keep a lesser remedy from coming first.
+  const auto is_notable = [&](const Remedy& remedy) {
+    if (remedy.shortens == Remedy::Figure::kNone) return !remedy.settings.empty();
+    return !scenarios::is_small_gain(remedy.estimated_gain, run_, remedy.shortens);
+  };
+  if (std::ranges::none_of(remedies, is_notable))
+    std::erase_if(remedies, [](const Remedy& remedy) { return remedy.settings.empty(); });
   scenarios::sort_remedies(run_, remedies);
   return remedies;
 }

@@ -1,13 +1,16 @@
-// RemedyList: a system proposes remedies for one run, and the list ranks them by the time that they can save.
+// RemedyList: a system proposes remedies for one run, and the list keeps and ranks those that answer its failure.
 #pragma once
 
+#include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "scenarios/remedies.h"
 #include "scenarios/result.h"
 #include "systems/advice/recovery_phases.h"
 #include "systems/advice/settings.h"
+#include "systems/advice/symptoms.h"
 
 namespace wavetank::systems {
 
@@ -31,6 +34,9 @@ class RemedyList {
   /// False for a recovery that never ended, because its phases do not show its cause.
   bool phases_are_known() const { return !episode_.censored || episode_.outlasted_input; }
 
+  /// Whether a violated check shows `symptom`.
+  bool fails_with(Symptom symptom) const;
+
   /// Whether one of its faults selected a node of this role.
   bool hit(std::string_view role) const;
   /// Whether it is blamed on the scenario's `fault`, or on one of that fault's steps or repetitions.
@@ -51,15 +57,19 @@ class RemedyList {
   /// Adds a remedy that saves time. Without a saving, it is a candidate that only a simulation can recommend. The
   /// reference is valid until the next one is added.
   scenarios::Remedy& add(Saving saving, scenarios::Remedy remedy);
-  /// Adds a remedy for wrong results or a failing job. These come first, in the order in which they are added.
-  /// `diagnosed` is a setting that a check may blame for the same problem.
-  scenarios::Remedy& add_urgent(scenarios::Remedy remedy, std::string_view diagnosed = {});
+  /// Adds a remedy for wrong results or a failing job. A failing run keeps it only if a violated check shows one of the
+  /// symptoms that it `answers`, or blames a setting that it changes. `diagnosed` is another setting that a check may
+  /// blame for the same problem. A Remedy::companion is kept whenever another such remedy is.
+  scenarios::Remedy& add_urgent(scenarios::Remedy remedy, std::vector<Symptom> answers,
+                                std::string_view diagnosed = {});
+  /// If the cure of a check has `setting`, its remedy also has `needed`. Both are as `--set` takes them.
+  void extend_cure(std::string setting, std::string needed);
 
   /// Adds a setting to `remedy`: `value`, or half of the duration that `key` has now.
   void set(scenarios::Remedy& remedy, std::string_view key, const std::string& value) const;
   void halve(scenarios::Remedy& remedy, std::string_view key) const;
 
-  /// The proposed remedies and those that the violated checks name, the most important first.
+  /// The remedies for the violated checks, the most important first. If no check is violated, all that were proposed.
   std::vector<scenarios::Remedy> ranked() const;
   /// As RunResult::time_spent.
   std::vector<scenarios::TimeSpent> time_spent() const;
@@ -67,9 +77,15 @@ class RemedyList {
  private:
   struct Entry {
     scenarios::Remedy remedy;
+    std::vector<Symptom> answers = {};
     std::string_view diagnosed = {};
+
+    bool is_named_by(const Finding& violation) const;
+    bool helps_with(const Finding& violation) const;
   };
-  void add_diagnosed(const Finding& violation, std::vector<scenarios::Remedy>& remedies) const;
+  std::vector<std::string> cure_of(const Finding& violation) const;
+  scenarios::Remedy diagnosed_remedy(const Finding& violation) const;
+  void add_answers(const Finding& violation, std::vector<scenarios::Remedy>& remedies) const;
 
   const ScenarioSettings& settings_;
   const scenarios::RunResult& run_;
@@ -77,6 +93,7 @@ class RemedyList {
   const faults::LedgerEntry* worker_loss_ = nullptr;
   PhaseTimes phases_;
   std::vector<Entry> entries_;
+  std::vector<std::pair<std::string, std::string>> cure_extensions_;
 };
 
 }  // namespace wavetank::systems

@@ -2,11 +2,15 @@
 #include "systems/advice/settings.h"
 
 #include <fmt/format.h>
+#include <fnmatch.h>
 
 #include <algorithm>
 
 #include "faults/possible_nodes.h"
+#include "scenarios/remedies.h"
 #include "scenarios/text/roster.h"
+#include "systems/advice/linked_lines.h"
+#include "systems/keys/alternatives.h"
 
 namespace wavetank::systems {
 namespace {
@@ -25,6 +29,34 @@ std::pair<const Option*, void*> option_at(const scenarios::ScenarioTable& keys, 
     key.remove_prefix(dot + 1);
   }
   return {};
+}
+
+/// The supplements that `setting` ("a.b=1") needs in `context`.
+std::vector<keys::Supplement> supplements_for(const keys::KeyTable& table, const std::string& setting,
+                                              const keys::RealContext& context) {
+  std::vector<keys::Supplement> needed;
+  for (const keys::Supplement& each : table.supplements) {
+    const bool has_value = each.setting.find('=') != std::string_view::npos;
+    const std::string pattern = std::string(each.setting) + (has_value ? "" : "=*");
+    const std::string_view condition = scenarios::key_of_setting(each.when);
+    if (::fnmatch(pattern.c_str(), setting.c_str(), 0) == 0 &&
+        (each.when.empty() || context.value_of(condition) == each.when.substr(condition.size() + 1)))
+      needed.push_back(each);
+  }
+  return needed;
+}
+
+/// The first of `alternatives` for which the linked files have a place, with its line for them; else the first.
+std::optional<keys::RealSetting> for_linked_files(const scenarios::Scenario& scenario,
+                                                  const std::vector<keys::RealSetting>& alternatives) {
+  for (const keys::RealSetting& real : alternatives)
+    if (const std::optional<std::string> line = linked_line(scenario, real.key, real.value))
+      return keys::RealSetting{real.key, real.value, *line};
+  return alternatives.empty() ? std::nullopt : std::optional(alternatives.front());
+}
+
+void add_configuration_line(scenarios::Remedy& remedy, const std::string& line) {
+  if (!line.empty() && std::ranges::count(remedy.configuration, line) == 0) remedy.configuration.push_back(line);
 }
 
 }  // namespace
@@ -58,11 +90,24 @@ std::string ScenarioSettings::real_name(std::string_view key) const {
 
 void ScenarioSettings::set(scenarios::Remedy& remedy, std::string_view key, const std::string& value) const {
   remedy.settings.push_back(fmt::format("{}={}", key, value));
-  const std::optional<keys::RealSetting> real = keys::to_real(traits_of(scenario_).real_keys, key, value, context());
-  if (!real || !model_.is_product) return;
-  const bool in_job = model_.set_in_job.find(real->key) != std::string::npos;
-  const std::string line = (in_job ? "# In the job's code, which overrides the cluster: " : "") + real->line;
-  if (std::ranges::count(remedy.configuration, line) == 0) remedy.configuration.push_back(line);
+  if (!model_.is_product) return;
+  // Which real key applies can depend on an earlier setting of the same remedy.
+  const keys::RealContext changed{model_.version, [&](std::string_view other) {
+                                    const auto own =
+                                        std::ranges::find(remedy.settings, other, scenarios::key_of_setting);
+                                    return own != remedy.settings.end() ? own->substr(other.size() + 1) : text(other);
+                                  }};
+  const keys::KeyTable& table = traits_of(scenario_).real_keys;
+  const std::vector<keys::Supplement> supplements = supplements_for(table, remedy.settings.back(), changed);
+  const auto real = for_linked_files(scenario_, keys::real_alternatives(table, key, value, changed));
+  if (real && std::ranges::count(supplements, real->key, &keys::Supplement::real) == 0) {
+    const bool in_job = model_.set_in_job.find(real->key) != std::string::npos;
+    add_configuration_line(remedy, (in_job ? "# In the job's code, which overrides the cluster: " : "") + real->line);
+  }
+  for (const keys::Supplement& each : supplements) {
+    if (!each.real.empty()) add_configuration_line(remedy, real_line(scenario_, each.real, std::string(each.value)));
+    add_configuration_line(remedy, std::string(each.comment));
+  }
 }
 
 bool change_setting(scenarios::Scenario& scenario, std::string_view setting) {

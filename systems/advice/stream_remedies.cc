@@ -5,8 +5,10 @@
 
 #include <algorithm>
 
+#include "engine/operators/log_sink.h"
 #include "engine/operators/log_source.h"
 #include "scenarios/remedies.h"
+#include "systems/pipeline/guarantee.h"
 #include "systems/pipeline/machines.h"
 #include "systems/traits.h"
 
@@ -27,17 +29,46 @@ scenarios::Remedy& propose_earlier_detection(RemedyList& remedies, Duration save
 void propose_later_watermark(RemedyList& remedies) {
   const scenarios::Scenario& scenario = remedies.settings().scenario();
   const scenarios::RunCounts& counts = remedies.run().counts;
-  if (counts.late_inputs == 0 || counts.late_by == 0_s || pipeline::expected_output(scenario).late) return;
+  const auto& accepted = pipeline::expected_output(scenario).late;
+  if (counts.late_inputs == 0 || counts.late_by == 0_s || (accepted && counts.late_records <= accepted->most)) return;
   const Duration more = 1_s * ((counts.late_by + 1_s - 1_ns) / 1_s);
   scenarios::Remedy& remedy =
       remedies.add_urgent({.purpose = "include the late records",
                            .change = fmt::format("delay the watermark by another {}", format_option(more)),
                            .id = std::string(scenarios::kLaterWatermarkRemedy),
-                           .price = fmt::format("windows close {} later", format_option(more))});
+                           .price = fmt::format("windows close {} later", format_option(more))},
+                          {Symptom::kLate});
   for (const engine::VertexSpec& vertex : pipeline::job_of(scenario).sources()) {
     const Duration delay = engine::source_settings(vertex).out_of_order;
     remedies.set(remedy, fmt::format("job.sources.{}.out_of_order", vertex.name), format_option(delay + more));
   }
+}
+
+void propose_transactional_sinks(RemedyList& remedies, std::string_view mode_key) {
+  const scenarios::Scenario& scenario = remedies.settings().scenario();
+  if (!remedies.fails_with(Symptom::kDuplicated) ||
+      pipeline::judged_guarantee(scenario) != oracle::Guarantee::kExactlyOnce)
+    return;
+  std::vector<std::string> settings;
+  for (const engine::VertexSpec& vertex : pipeline::job_of(scenario).vertices)
+    if (vertex.kind == engine::VertexKind::kSink && engine::sink_settings(vertex).mode == "plain")
+      settings.push_back(fmt::format("job.sinks.{}.mode=transactional", vertex.name));
+  const size_t sinks = settings.size();
+  const bool wrong_mode = !mode_key.empty() && remedies.settings().text(mode_key) != "exactly_once";
+  if (wrong_mode) settings.push_back(fmt::format("{}=exactly_once", mode_key));
+  if (settings.empty()) return;
+  const std::string change = sinks == 0   ? "take checkpoints in exactly-once mode"
+                             : sinks == 1 ? "make the sink transactional"
+                                          : "make the sinks transactional";
+  scenarios::Remedy& remedy = remedies.add_urgent(
+      {.purpose = "stop duplicating results",
+       .change = change + (sinks != 0 && wrong_mode ? ", and take checkpoints in exactly-once mode" : ""),
+       .id = "exactly-once-output",
+       .price =
+           sinks == 0 ? "checkpoints wait for the barriers of all inputs" : "results are visible only after a commit"},
+      {Symptom::kDuplicated});
+  for (const std::string& setting : settings)
+    remedies.set(remedy, scenarios::key_of_setting(setting), setting.substr(setting.find('=') + 1));
 }
 
 void propose_more_capacity(RemedyList& remedies) {

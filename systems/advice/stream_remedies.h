@@ -18,6 +18,9 @@ scenarios::Remedy& propose_earlier_detection(RemedyList& remedies, Duration save
 /// For late records, in a system whose windows close by the sources' `out_of_order`.
 void propose_later_watermark(RemedyList& remedies);
 
+/// For duplicates in a job that must be exactly-once. `mode_key` is the engine's checkpoint mode, if it has one.
+void propose_transactional_sinks(RemedyList& remedies, std::string_view mode_key = {});
+
 /// For a long time spent catching up.
 void propose_more_capacity(RemedyList& remedies);
 

@@ -2,7 +2,9 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <optional>
 
+#include "systems/advice/linked_lines.h"
 #include "systems/advice/stream_remedies.h"
 #include "systems/barrier/traits.h"
 #include "systems/pipeline/machines.h"
@@ -14,6 +16,7 @@ using scenarios::CheckpointRow;
 using scenarios::Remedy;
 using systems::Phase;
 using systems::RemedyList;
+using systems::Symptom;
 
 class BarrierRemedies {
  public:
@@ -29,6 +32,7 @@ class BarrierRemedies {
     spare_workers();
     if (!list_.phases_are_known() || episode_.attempts == 0) return;
     checkpoint_interval();
+    checkpoint_pause();
     earlier_detection();
     restart_delay();
     local_recovery();
@@ -65,7 +69,10 @@ class BarrierRemedies {
   }
 
   void attribute_restore() {
-    list_.attribute_to_timer(Phase::kReplay, "engine.checkpoint.interval", "twice as many checkpoints");
+    if (pause_decides())
+      list_.attribute(Phase::kReplay, list_.settings().quoted("engine.checkpoint.min_pause"));
+    else
+      list_.attribute_to_timer(Phase::kReplay, "engine.checkpoint.interval", "twice as many checkpoints");
     if (episode_.phases.restore > list_.settings().get<Duration>("engine.startup.first_tasks") * 2)
       systems::propose_faster_download(list_);
     else
@@ -115,37 +122,78 @@ class BarrierRemedies {
                   .price = "checkpoints also store the records in flight"};
     list_.set(remedy, "engine.protocol", "unaligned");
     if (any_expired)
-      list_.add_urgent(std::move(remedy));
+      list_.add_urgent(std::move(remedy), {Symptom::kStalled, Symptom::kSlow});
     else
       list_.add({.output_gap = longest}, std::move(remedy));
   }
 
-  void checkpoint_interval() {
-    const Duration half = config_.checkpoint.interval / 2;
+  /// None if no checkpoint completed.
+  std::optional<Duration> mean_checkpoint_duration() const {
     Duration took;
     int64_t completed = 0;
-    Time restored;  // the trigger of the checkpoint from which the job restarted
     for (const CheckpointRow& row : run_.chronicle.checkpoints) {
       if (row.status != scenarios::CheckpointStatus::kCompleted) continue;
       took += row.duration;
       ++completed;
-      if (row.triggered + row.duration <= episode_.began) restored = row.triggered;
     }
-    if (completed == 0 || !run_.consumer || took / completed + config_.checkpoint.min_pause > half) return;
-    // The additional checkpoint shortens the replay only if it completes before the fault.
-    const Duration age = episode_.began - restored;
-    const bool replays_less = age >= half + took / completed;
+    return completed == 0 ? std::nullopt : std::optional(took / completed);
+  }
+
+  /// Whether the minimum pause, and not the interval, sets the time between checkpoints.
+  bool pause_decides() const {
+    const Duration pause = config_.checkpoint.min_pause;
+    const Duration took = mean_checkpoint_duration().value_or(0_s);
+    return pause > 0_s && pause + took > config_.checkpoint.interval && pause > took;
+  }
+
+  /// The time from the trigger of the checkpoint that the job restored until the fault.
+  Duration age_of_restored_checkpoint() const {
+    Time restored;
+    for (const CheckpointRow& row : run_.chronicle.checkpoints)
+      if (row.status == scenarios::CheckpointStatus::kCompleted && row.triggered + row.duration <= episode_.began)
+        restored = row.triggered;
+    return episode_.began - restored;
+  }
+
+  /// The saving if the restored checkpoint is `younger`, and each commit comes sooner by `share` of the wait for it.
+  systems::Saving saving_by_checkpoints(Duration younger, double share, Duration cycle) const {
     const Duration replay = episode_.phases.replay;
     systems::Saving saving = list_.resuming_earlier(
-        replays_less ? 1_ms * (replay / 1_ms * (half / 1_ms) / std::max<int64_t>(age / 1_ms, 1)) : 0_s);
+        1_ms * (replay / 1_ms * (younger / 1_ms) / std::max<int64_t>(age_of_restored_checkpoint() / 1_ms, 1)));
     const Duration commit_wait =
         run_.consumer->longest_gap.length - (episode_.total() - episode_.phases.catch_up - replay);
-    saving.output_gap = std::clamp(commit_wait / 2, 0_s, config_.checkpoint.interval);
-    list_.halve(list_.add(saving, {.purpose = "replay less and commit sooner",
-                                   .change = "take checkpoints twice as often",
-                                   .id = "shorter-checkpoint-interval",
-                                   .price = "twice as many checkpoints"}),
+    saving.output_gap =
+        std::clamp(Duration{static_cast<int64_t>(static_cast<double>(commit_wait.ns) * share)}, 0_s, cycle);
+    return saving;
+  }
+
+  void checkpoint_interval() {
+    const Duration half = config_.checkpoint.interval / 2;
+    const std::optional<Duration> took = mean_checkpoint_duration();
+    if (!took || !run_.consumer || *took + config_.checkpoint.min_pause > half) return;
+    // The additional checkpoint shortens the replay only if it completes before the fault.
+    const bool replays_less = age_of_restored_checkpoint() >= half + *took;
+    list_.halve(list_.add(saving_by_checkpoints(replays_less ? half : 0_s, 0.5, config_.checkpoint.interval),
+                          {.purpose = "replay less and commit sooner",
+                           .change = "take checkpoints twice as often",
+                           .id = "shorter-checkpoint-interval",
+                           .price = "twice as many checkpoints"}),
                 "engine.checkpoint.interval");
+  }
+
+  void checkpoint_pause() {
+    if (!pause_decides() || !run_.consumer) return;
+    const Duration took = mean_checkpoint_duration().value_or(0_s);
+    const Duration cycle = config_.checkpoint.min_pause + took;
+    const Duration shorter = std::max(config_.checkpoint.interval, took);
+    const Duration younger = std::max(age_of_restored_checkpoint() - shorter - took, 0_s);
+    const double share = 1 - static_cast<double>(shorter.ns) / static_cast<double>(cycle.ns);
+    list_.set(list_.add(saving_by_checkpoints(younger, share, cycle),
+                        {.purpose = "replay less and commit sooner",
+                         .change = "remove the minimum pause between checkpoints",
+                         .id = "no-checkpoint-pause",
+                         .price = "more checkpoints, and slow ones follow each other without a break"}),
+              "engine.checkpoint.min_pause", "0s");
   }
 
   uint32_t needed_workers() const {
@@ -162,20 +210,40 @@ class BarrierRemedies {
     const auto spares = static_cast<uint32_t>(std::min<uint64_t>(loss->touched, needed));
     if (needed + spares <= machines_.workers.count || list_.hit("coordinator")) return;
     const uint32_t more = needed + spares - machines_.workers.count;
+    Remedy remedy{.purpose = "avoid the wait for a replacement",
+                  .change = spares == 1 ? "keep a spare worker" : fmt::format("keep {} spare workers", spares),
+                  .id = "spare-workers",
+                  .price = more == 1 ? "one more worker" : fmt::format("{} more workers", more)};
+    set_spare_workers(remedy, needed, spares);
     // With a spare, the job would only begin a restore that the next loss interrupts.
     const Duration saved = loses_workers_in_turn(*loss) ? 0_s : episode_.phases.wait_for_slots;
-    Remedy& remedy =
-        list_.add(list_.resuming_earlier(saved),
-                  {.purpose = "avoid the wait for a replacement",
-                   .change = spares == 1 ? "keep a spare worker" : fmt::format("keep {} spare workers", spares),
-                   .id = "spare-workers",
-                   .price = more == 1 ? "one more worker" : fmt::format("{} more workers", more)});
+    if (loss->end == Time::never() && list_.fails_with(Symptom::kStalled))
+      list_.add_urgent(std::move(remedy), {Symptom::kStalled, Symptom::kSlow});
+    else
+      list_.add(list_.resuming_earlier(saved), std::move(remedy));
+  }
+
+  /// The linked parallelism as `--set` takes it, if the files derive it from the number of workers; else "".
+  std::string parallelism_that_follows_workers() const {
+    const std::vector<scenarios::LinkedSetting>& linked = list_.settings().scenario().linked_settings;
+    const auto workers = std::ranges::find(linked, "cluster.workers.count", &scenarios::LinkedSetting::key);
+    const auto parallelism = std::ranges::find(linked, "job.sources.*.parallelism", &scenarios::LinkedSetting::key);
+    if (workers == linked.end() || parallelism == linked.end()) return {};
+    return parallelism->line == 0 || workers->line != 0 ? parallelism->key + "=" + parallelism->value : "";
+  }
+
+  void set_spare_workers(Remedy& remedy, uint32_t needed, uint32_t spares) const {
+    const scenarios::Scenario& scenario = list_.settings().scenario();
     list_.set(remedy, "cluster.workers.count", format_option(needed + spares));
+    // A parallelism that grew with the workers would leave none of them spare.
+    if (std::string fixed = parallelism_that_follows_workers(); !fixed.empty())
+      remedy.settings.push_back(std::move(fixed));
     if (!config_.models_flink()) return;
     // On native Kubernetes and YARN, Flink releases a TaskManager that is merely idle.
-    remedy.configuration = {list_.settings().text("engine.slots.provider") == "on_demand"
-                                ? fmt::format("slotmanager.redundant-taskmanager-num: {}", spares)
-                                : fmt::format("# Run {} TaskManagers.", needed + spares)};
+    remedy.configuration = {
+        config_.slots.provider == "on_demand"
+            ? systems::real_line(scenario, "slotmanager.redundant-taskmanager-num", std::to_string(spares))
+            : fmt::format("# Run {} TaskManagers, and keep the job's parallelism as it is.", needed + spares)};
   }
 
   void earlier_detection() {
@@ -242,6 +310,7 @@ bool restarts_on_lost_worker(const engine::EngineConfig& config, const faults::E
 
 void add_remedies(RemedyList& remedies) {
   systems::propose_later_watermark(remedies);
+  systems::propose_transactional_sinks(remedies, "engine.checkpoint.mode");
   BarrierRemedies(remedies).propose();
 }
 

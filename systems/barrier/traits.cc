@@ -157,6 +157,17 @@ keys::Rows own_keys() {
   };
 }
 
+std::vector<keys::Supplement> flink_supplements() {
+  return {
+      {"job.sinks.*.mode=transactional",
+       "# KafkaSink: setDeliveryGuarantee(DeliveryGuarantee.EXACTLY_ONCE) and setTransactionalIdPrefix(\u2026)"},
+      {"job.sinks.*.mode=transactional",
+       "# SQL: 'sink.delivery-guarantee' = 'exactly-once' and 'sink.transactional-id-prefix'"},
+      {"job.sinks.*.mode=transactional", "# Readers of the output: isolation.level=read_committed"},
+      {"engine.failover.lease", "# On Kubernetes, keep leader-election.renew-deadline at or below the lease duration."},
+  };
+}
+
 bool restarted_job(const systems::UnresolvedUse& use) { return use.run.counts.restarts > 0; }
 
 /// The scenario may have got its scheduler after the import.
@@ -222,7 +233,7 @@ const systems::Traits& system_traits() {
                                   {"engine.heartbeat.timeout"},
                                   {"engine.startup.process"}}},
       .refine_model = refine_model,
-      .real_keys = {"barrier", "Flink", "{}: {}", keys::joined({own_keys(), keys::pod_keys()})},
+      .real_keys = {"barrier", "Flink", "{}: {}", keys::joined({own_keys(), keys::pod_keys()}), flink_supplements()},
       .setting_effects = &setting_effects(),
       .fidelity = {{.model = "flink-2",
                     .version = "Flink 2.0.2",

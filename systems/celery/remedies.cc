@@ -11,6 +11,7 @@ namespace {
 
 using systems::given_value;
 using systems::ScenarioSettings;
+using systems::Symptom;
 
 /// Whether the run attributes a lost or repeated task to `key`.
 bool blames_setting(const scenarios::RunResult& run, std::string_view key) {
@@ -26,10 +27,18 @@ Duration just_above(Duration time) {
   return unit * ((time + unit / 2) / unit + 1);
 }
 
+std::string redelivery_timeout_name(const ScenarioSettings& settings) {
+  return settings.text("celery.broker.transport") == "rabbitmq" ? "consumer" : "visibility";
+}
+
+std::string redelivery_timeout_key(const ScenarioSettings& settings) {
+  return fmt::format("celery.broker.{}_timeout", redelivery_timeout_name(settings));
+}
+
 scenarios::Remedy redelivery_timeout(const ScenarioSettings& settings, Duration task) {
   const std::string transport = settings.text("celery.broker.transport");
-  const std::string name = transport == "rabbitmq" ? "consumer" : "visibility";
-  const std::string key = fmt::format("celery.broker.{}_timeout", name);
+  const std::string name = redelivery_timeout_name(settings);
+  const std::string key = redelivery_timeout_key(settings);
   auto timeout = settings.get<Duration>(key);
   if (timeout == 0_s) timeout = transport == "redis" ? 60_min : 30_min;
   const Duration retry =
@@ -79,14 +88,22 @@ void add_remedies(systems::RemedyList& remedies) {
                              .change = early ? "acknowledge them after they have run (`task_acks_late`)"
                                              : "requeue those whose process dies",
                              .id = "late-acknowledgement",
-                             .price = "an interrupted task starts twice"});
+                             .price = "an interrupted task starts twice"},
+                            {Symptom::kLost});
     for (const std::string_view key : {"celery.acks_late", "celery.reject_on_worker_lost"})
       if (!settings.get<bool>(key)) settings.set(remedy, key, "true");
   }
   if (!loses && (!run.accounting || run.accounting->started_twice == 0)) return;
   const Duration task = settings.get<Distribution>("celery.task.duration").quantile(UINT64_MAX / 10'000 * 9'999);
-  for (const scenarios::Remedy& remedy : {grace_period(settings, task), redelivery_timeout(settings, task)})
-    if (!remedy.settings.empty()) remedies.add_urgent(remedy).companion = loses;
+  // Each prevents only the second starts of one cause. After a change to late acknowledgement, either cause can arise.
+  const auto add_if = [&](bool caused_second_starts, scenarios::Remedy remedy) {
+    if (remedy.settings.empty() || !(loses || caused_second_starts)) return;
+    remedy.companion = loses;
+    remedies.add_urgent(std::move(remedy),
+                        caused_second_starts ? std::vector{Symptom::kDuplicated} : std::vector<Symptom>());
+  };
+  add_if(blames_setting(run, "celery.task.idempotency_key"), grace_period(settings, task));
+  add_if(blames_setting(run, redelivery_timeout_key(settings)), redelivery_timeout(settings, task));
   if (!settings.get<bool>("celery.task.idempotency_key"))
     remedies.add_urgent(
         {.purpose = "make a repeated start harmless",
@@ -94,7 +111,8 @@ void add_remedies(systems::RemedyList& remedies) {
          .settings = {"celery.task.idempotency_key=true"},
          .id = "idempotent-task",
          .price = "a change to the task's code",
-         .companion = true});
+         .companion = true},
+        {});
 }
 
 }  // namespace wavetank::celery

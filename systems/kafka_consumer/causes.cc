@@ -27,7 +27,9 @@ bool commits_failed_poll(const ConsumerConfig& config, const GroupHistory& histo
 /// Adds the other changes without which `cause`'s still loses records, or never gets past one.
 Cause with_further_changes(const Application& application, const GroupHistory& history, Cause cause) {
   const bool stores = cause.setting == "consumer.auto_offset_store";
+  cause.cure = {cause.setting + "=" + cause.value};
   const auto also = [&](std::string_view setting, std::string_view value, std::string_view otherwise) {
+    cause.cure.push_back(fmt::format("{}={}", setting, value));
     cause.value += fmt::format(" and {} to {}", setting, value);
     cause.advice += fmt::format(" Also set {} to {}, or {}.", setting, value, otherwise);
   };

@@ -38,7 +38,15 @@ constexpr systems::SettingRow kSearchedSettings[] = {
 
 constexpr const char* kOneMemberPerWorker = "each worker runs one consumer; use cluster.workers.count";
 
+/// A producer refuses to start with idempotence or transactions, unless it waits for all replicas.
+void add_acks_to_cures(systems::RemedyList& remedies) {
+  if (remedies.settings().text("kafka.acks") == "all") return;
+  for (const char* setting : {"consumer.idempotence=true", "consumer.commit=transaction"})
+    remedies.extend_cure(setting, "kafka.acks=all");
+}
+
 void add_remedies(systems::RemedyList& remedies) {
+  add_acks_to_cures(remedies);
   if (remedies.phases_are_known()) systems::propose_for_group_member(remedies, "consumer");
   if (remedies.settings().text("consumer.commit") == "auto")
     remedies.attribute_to_timer(systems::Phase::kReplay, "consumer.auto_commit_interval", "twice as many commits");
@@ -88,6 +96,27 @@ keys::Rows own_keys() {
   };
 }
 
+/// No property says when the code commits, and librdkafka has its own names for the assignors.
+std::vector<keys::Supplement> consumer_supplements() {
+  constexpr std::string_view kAssignor = "partition.assignment.strategy";
+  constexpr std::string_view kLibrdkafka = "consumer.client=librdkafka";
+  return {
+      {"consumer.commit=before_processing", "# In the code: call commitSync() before processing."},
+      {"consumer.commit=after_processing",
+       "# In the code, unless a framework commits: call commitSync() after processing."},
+      {"consumer.commit=after_processing", "", "commit-strategy", "latest", "consumer.framework=quarkus"},
+      {"consumer.commit=transaction",
+       "# In the code, unless a framework commits: call sendOffsetsToTransaction(). Each instance needs its own id.",
+       "transactional.id", "${HOSTNAME}"},
+      {"consumer.auto_offset_store=false", "# In the code: store each offset after processing its record."},
+      {"consumer.static_membership=true", keys::kStableInstanceId},
+      {"consumer.static_membership=false", "# Remove group.instance.id."},
+      {"consumer.partition_assignment_strategy=range", "", kAssignor, "range", kLibrdkafka},
+      {"consumer.partition_assignment_strategy=round_robin", "", kAssignor, "roundrobin", kLibrdkafka},
+      {"consumer.partition_assignment_strategy=cooperative_sticky", "", kAssignor, "cooperative-sticky", kLibrdkafka},
+  };
+}
+
 /// Which failures depend on which setting of Kafka's consumer.
 const systems::SettingEffects& setting_effects() {
   using enum systems::AppliedSettings::Nature;
@@ -120,7 +149,7 @@ const systems::Traits& system_traits() {
       .model = {.title = "Kafka's consumer",
                 .deciding_keys = {{"consumer.session_timeout"}, {"consumer.max_poll_interval"}}},
       .real_keys = {"kafka-consumer", "Kafka's consumer", "{}={}",
-                    keys::joined({own_keys(), keys::kafka_client_keys(), keys::pod_keys()})},
+                    keys::joined({own_keys(), keys::kafka_client_keys(), keys::pod_keys()}), consumer_supplements()},
       .setting_effects = &setting_effects(),
       .fidelity = {{.model = "kafka-consumer",
                     .version = "confluent-kafka 2.16.2 and the Java client on Kafka 4.0.2",

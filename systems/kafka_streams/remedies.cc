@@ -34,6 +34,19 @@ void propose_leaving_on_close(systems::RemedyList& remedies) {
   if (!has_standby) remedies.set(remedy, "streams.standbys", "1");
 }
 
+/// The guarantee is a setting of the application, and the check that blames it names no value.
+void propose_exactly_once_processing(systems::RemedyList& remedies) {
+  constexpr std::string_view kKey = "streams.processing_guarantee";
+  if (std::ranges::count(remedies.run().findings, kKey, &Finding::setting) == 0) return;
+  remedies.set(
+      remedies.add_urgent({.purpose = "process each record exactly once",
+                           .change = "commit results, state and offsets in transactions",
+                           .id = "exactly-once-processing",
+                           .price = "results are visible only after a commit, and a crash discards the stores"},
+                          {}),
+      kKey, "exactly_once_v2");
+}
+
 void keep_disk(faults::Fault& fault) {
   if (fault.kind == "replace") fault.kind = "power_off";
   for (Setting& argument : fault.arguments)
@@ -165,6 +178,7 @@ bool loses_disk(const faults::Fault& fault) {
 }
 
 void add_remedies(systems::RemedyList& remedies) {
+  propose_exactly_once_processing(remedies);
   if (!remedies.phases_are_known() || remedies.worker_loss() == nullptr) return;
   systems::propose_for_group_member(remedies, "streams");
   if (systems::worker_count(remedies) > 1) propose_leaving_on_close(remedies);

@@ -10,6 +10,7 @@
 #include <cstdio>
 #include <cstdlib>
 
+#include "systems/keys/alternatives.h"
 #include "wavetank/option.h"
 
 namespace wavetank::keys {
@@ -93,7 +94,7 @@ Text read_value(Form form, std::string text) {
 
 Text write_value(Form form, std::string_view text) {
   if (form == Form::kBoolean) return text == "true" || text == "false" ? Text(text) : std::nullopt;
-  if (form == Form::kName) return text == "true" ? Text("<a fixed name for each instance>") : std::nullopt;
+  if (form == Form::kName) return text == "true" ? Text("${HOSTNAME}") : std::nullopt;
   if (ByteSize size; form == Form::kBytes && parse_option(text, size)) return std::to_string(size.bytes);
   if (Probability share; form == Form::kShare && parse_option(text, share)) return fmt::format("{}", share.ppb / 1e9);
   if (uint64_t count = 0; (form == Form::kCount || form == Form::kFactor) && parse_option(text, count))
@@ -162,19 +163,26 @@ Result<std::string> to_ours(const RealKey& key, std::string_view value) {
   return *ours;
 }
 
-std::optional<RealSetting> to_real(const KeyTable& table, std::string_view key, std::string_view value,
-                                   const RealContext& context) {
+std::vector<RealSetting> real_alternatives(const KeyTable& table, std::string_view key, std::string_view value,
+                                           const RealContext& context) {
+  std::vector<RealSetting> settings;
   for (const RealKey& row : table.keys) {
     if (!stands_for(row, key, context)) continue;
     Text real = special_value(row, value, '<');
     if (!real) real = write_value(row.form, value);
     if (!real || real->empty()) continue;
     const std::string name = name_in(row, context);
-    return RealSetting{name, *real,
-                       row.line.empty() ? fmt::format(fmt::runtime(table.line), name, *real)
-                                        : fmt::format(fmt::runtime(row.line), *real)};
+    settings.push_back({name, *real,
+                        row.line.empty() ? fmt::format(fmt::runtime(table.line), name, *real)
+                                         : fmt::format(fmt::runtime(row.line), *real)});
   }
-  return {};
+  return settings;
+}
+
+std::optional<RealSetting> to_real(const KeyTable& table, std::string_view key, std::string_view value,
+                                   const RealContext& context) {
+  const std::vector<RealSetting> settings = real_alternatives(table, key, value, context);
+  return settings.empty() ? std::nullopt : std::optional(settings.front());
 }
 
 std::string real_name(const KeyTable& table, std::string_view key, const RealContext& context) {

@@ -24,6 +24,9 @@ RealKey set_as(std::string_view line, RealKey key);
 Rows kafka_client_keys();
 /// The settings of a Kubernetes pod.
 Rows pod_keys();
+/// What the line for `group.instance.id` leaves to the user.
+inline constexpr std::string_view kStableInstanceId =
+    "# The id must survive a restart, as a StatefulSet's pod names do. A plain client does not expand ${HOSTNAME}.";
 
 Rows joined(std::initializer_list<Rows> parts);
 

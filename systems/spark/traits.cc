@@ -42,6 +42,7 @@ void propose_shorter_network_timeout(systems::RemedyList& remedies) {
 void add_remedies(systems::RemedyList& remedies) {
   using systems::Phase;
   systems::propose_later_watermark(remedies);
+  systems::propose_transactional_sinks(remedies);
   if (remedies.hit("coordinator")) {
     remedies.attribute(Phase::kDetect, "the time until a new driver started");
     remedies.attribute(Phase::kRestart, remedies.settings().quoted("spark.startup.driver"));
@@ -87,6 +88,16 @@ keys::Rows own_keys() {
       {"spark.state.min_deltas_for_snapshot", "spark.sql.streaming.stateStore.minDeltasForSnapshot", kCount},
       {"cluster.workers.count", "spark.executor.instances", kCount},
       {"cluster.workers.cores", "spark.executor.cores", kCount},
+  };
+}
+
+std::vector<keys::Supplement> spark_supplements() {
+  return {
+      {"job.sinks.*.mode=transactional",
+       "# Write to a sink that is idempotent by batch, such as Delta Lake; Kafka's is not."},
+      {.setting = "spark.supervise=true",
+       .comment = "# Set spec.restartPolicy.type: Always",
+       .when = "spark.cluster_manager=kubernetes"},
   };
 }
 
@@ -138,7 +149,8 @@ const systems::Traits& system_traits() {
                 .transactional_sink = "a table such as Delta Lake (Spark cannot write to Kafka exactly once)",
                 .redeployed = {"coordinators", "workers"},
                 .redeploy_settings = {"spark.supervise=true"}},
-      .real_keys = {"spark", "Spark", "--conf {}={}", keys::joined({own_keys(), keys::pod_keys()})},
+      .real_keys = {"spark", "Spark", "--conf {}={}", keys::joined({own_keys(), keys::pod_keys()}),
+                    spark_supplements()},
       .setting_effects = &setting_effects(),
       .fidelity = {{.model = "spark",
                     .version = "Spark 4.0.0",

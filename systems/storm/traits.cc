@@ -55,6 +55,7 @@ void propose_fewer_pending_tuples(systems::RemedyList& remedies) {
                                     .change = "allow fewer pending tuples",
                                     .id = "fewer-pending-tuples",
                                     .price = "a lower peak throughput"},
+                                   {systems::Symptom::kStalled, systems::Symptom::kSlow, systems::Symptom::kDuplicated},
                                    "storm.message_timeout"),
                "storm.max_spout_pending", format_option(pending));
 }

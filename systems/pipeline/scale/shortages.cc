@@ -36,6 +36,13 @@ Throughput state_throughput(const scenarios::Scenario& scenario) {
   return std::ranges::min(links, store, {}, &Throughput::bytes_per_second);
 }
 
+/// A checkpoint also waits for its barriers, most of all while the job catches up, so the upload gets only a part.
+Duration ample_checkpoint_timeout(const scenarios::Scenario& scenario, const Scale& scale) {
+  constexpr Duration kFlinkDefault = 10_min;
+  const Duration upload = of_seconds(total_state(scale) / state_throughput(scenario).bytes_per_second);
+  return std::max(kFlinkDefault, 1_min * (2 * upload / 1_min + 1));
+}
+
 void add_log_shortages(const scenarios::Scenario& scenario, std::vector<Shortage>& found) {
   const MachinesSpec& machines = machines_of(scenario);
   double input = 0;
@@ -100,7 +107,10 @@ std::optional<Cause> explain_shortage(const scenarios::Scenario& scenario, const
   if (!scale || std::ranges::count(kOfSpeed, violation.invariant) == 0) return {};
   const std::vector<Shortage> found = find_shortages(scenario, *scale);
   if (found.empty()) return {};
-  return Cause{.setting = found.front().key, .advice = found.front().sentence()};
+  Cause cause{.setting = found.front().key, .advice = found.front().sentence()};
+  if (!found.front().overloads && (violation.invariant == "convergence" || violation.invariant == "undisturbed"))
+    cause.cure = {"engine.checkpoint.timeout=" + format_option(ample_checkpoint_timeout(scenario, *scale))};
+  return cause;
 }
 
 Duration time_to_move_state(const scenarios::Scenario& scenario) {

@@ -34,9 +34,19 @@ std::optional<Cause> explain_commit_wait(const Finding& violation, const pipelin
   if (!has_transactional_sink(pipeline::job_of(scenario)) || !consumer.waited_for_commit(violation.invariant))
     return {};
   const Duration interval = pipeline::engine_of(scenario).checkpoint.interval;
+  const Duration pause = pipeline::engine_of(scenario).checkpoint.min_pause;
+  if (pause >= interval)
+    return Cause{.advice = fmt::format(
+                     "Nothing stalled: results are committed once per checkpoint, and "
+                     "engine.checkpoint.min_pause keeps checkpoints {} apart. Shorten the pause, or raise the limit.",
+                     for_people(pause)),
+                 .cure = {"engine.checkpoint.min_pause=0s"}};
+  std::vector<std::string> cure{"engine.checkpoint.interval=" + format_option(interval / 2)};
+  // The pause would otherwise keep the checkpoints from coming that often.
+  if (pause > interval / 4) cure.push_back("engine.checkpoint.min_pause=" + format_option(interval / 4));
   return Cause{
       .advice = violation.invariant == "latency" ? latency_advice(consumer, interval) : gap_advice(consumer, interval),
-      .cure = {"engine.checkpoint.interval=" + format_option(interval / 2)}};
+      .cure = std::move(cure)};
 }
 
 }  // namespace wavetank::barrier
