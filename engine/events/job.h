@@ -36,6 +36,7 @@ enum class FailureReason : uint8_t {
   kLookup,         ///< a lookup timed out or used up its retries
   kRescale,        ///< no failure: the attempt is stopped, and the next one has another parallelism
   kSavepoint,      ///< the savepoint failed for which the sources had been stopped
+  kRpcTimeout,     ///< the coordinator did not answer a source's call within the RPC timeout
 };
 
 namespace events {

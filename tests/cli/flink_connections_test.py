@@ -45,7 +45,7 @@ class Connections(ModelCase):
     def test_a_source_fails_if_its_call_takes_longer_than_the_rpc_timeout(self):
         self.assertFalse(seconds_until(self.simulate("delay: {link: coordinator-1, add: 4s}, for: 40s"), "job.failing"))
         self.assertTrue(seconds_until(self.simulate("delay: {link: coordinator-1, add: 6s}, for: 40s"),
-                                      "connection-lost"))
+                                      "rpc-timeout"))
 
     def test_the_seed_chooses_the_moment_of_the_heartbeats(self):
         detections = [seconds_until(self.simulate("pause: worker-1, for: 55s", seed=seed), "job.failing")[0]

@@ -341,7 +341,7 @@ bool Task::dispatch(Address from, const Message& message) {
       if (const auto cut = decode<ConnectionCut>(message.head)) disconnected(cut->peer);
       return false;
     case type_of<RpcTimedOut>:
-      fail(FailureReason::kConnection);
+      fail(FailureReason::kRpcTimeout);
       return false;
     case type_of<NotLeading>:
       if (!follow_redirection(directory_, env(), from, message)) return false;

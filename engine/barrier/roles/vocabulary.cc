@@ -105,6 +105,8 @@ std::string_view name_of(FailureReason reason) {
       return "rescale";
     case FailureReason::kSavepoint:
       return "savepoint";
+    case FailureReason::kRpcTimeout:
+      return "rpc-timeout";
   }
   return {};
 }
