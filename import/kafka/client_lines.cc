@@ -27,7 +27,7 @@ std::string spring_key_for(const std::string& name, bool binder) {
 std::string framework_key_for(const std::string& name, ClientFramework framework, bool streams) {
   switch (framework) {
     case ClientFramework::kNone:
-      return name;
+      return name == kConcurrency ? "# In the code: consumers in each instance" : name;
     case ClientFramework::kQuarkus:
       if (streams) return "kafka-streams." + name;
       return "mp.messaging.connector.smallrye-kafka." + (name == kConcurrency ? "concurrency" : name);

@@ -151,6 +151,14 @@ void choose_java_idempotence(const Properties& client, Choices& choices) {
                        fmt::format("{}: with it, the producer refuses to start with acks={}", asked->place, acks));
 }
 
+/// In librdkafka, Java's names for these two settings mean something else.
+void use_librdkafka_names(std::vector<scenarios::LinkedLine>& lines) {
+  for (scenarios::LinkedLine& line : lines) {
+    line.before = replaced(line.before, "request.timeout.ms", "socket.timeout.ms");
+    line.before = replaced(line.before, "metadata.max.age.ms", "topic.metadata.refresh.interval.ms");
+  }
+}
+
 void choose_consumer_settings(RealInputs& inputs, Choices& choices) {
   Properties& client = inputs.settings;
   choose_library(client, choices);
@@ -168,6 +176,8 @@ void choose_consumer_settings(RealInputs& inputs, Choices& choices) {
   if (choices.value_of<std::string>("consumer.client", "") != "librdkafka") {
     choose_java_idempotence(client, choices);
     round_up_zero("consumer.auto_commit_interval", "10ms", choices);
+  } else {
+    use_librdkafka_names(inputs.lines);
   }
   if (client.find({kCommitStrategy}))
     choices.choose("consumer.framework", "quarkus", Basis::kDerived, "the files are those of Quarkus");

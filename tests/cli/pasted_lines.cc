@@ -64,7 +64,7 @@ std::vector<LinkedExample> linked_examples() {
     #here
 )"},
       {"flink_standalone", "barrier", "config.yaml",
-       "execution:\n  checkpointing: {interval: 30s, unaligned: true}\nparallelism.default: 2\n"
+       "execution:\n  checkpointing: {interval: 30s, unaligned: true}\nparallelism.default: 3\n"
        "high-availability.type: kubernetes\nrestart-strategy.type: failure-rate\n",
        "flink_version: 1.20.1\n"},
       {"streams", "kafka-streams", "streams.properties",
@@ -79,6 +79,7 @@ std::vector<LinkedExample> linked_examples() {
        "spring.kafka.consumer.group-id=job\nspring.kafka.consumer.max-poll-records=100\n"},
       {"consumer_in_cloud_stream", "kafka-consumer", "application.properties",
        "spring.cloud.stream.bindings.work-in-0.group=job\n"
+       "spring.cloud.stream.bindings.work-out-0.destination=out\nspring.cloud.stream.kafka.binder.required-acks=all\n"
        "spring.cloud.stream.kafka.bindings.work-in-0.consumer.configuration.session.timeout.ms=40000\n"},
       {"consumer_in_quarkus", "kafka-consumer", "application.properties",
        "mp.messaging.incoming.in.connector=smallrye-kafka\nmp.messaging.incoming.in.session.timeout.ms=40000\n"
@@ -136,7 +137,7 @@ PastedLines other_values_of(const scenarios::Field& field, const std::string& cu
   PastedLines values = field.choices;
   if (current == "true" || current == "false") values = {"true", "false"};
   if (Duration time; field.type == OptionType::kDuration)
-    values = {format_option(parse_option(current, time) && time > 0_s ? time / 2 : 20_s)};
+    values = {format_option(parse_option(current, time) && time > 1_ms ? time / 2_ms * 1_ms : 20_s)};
   if (uint64_t count = 0; values.empty() && (current.empty() || parse_option(current, count)))
     values = {std::to_string(count + 2), std::to_string(std::max<uint64_t>(count, 2) - 1)};
   if (values.empty()) values = {"25%", "64KiB"};
@@ -152,6 +153,12 @@ std::string simulated_text(scenarios::Scenario scenario, std::string_view change
   for (const keys::RealKey& row : systems::traits_of(scenario).real_keys.keys)
     if (scenarios::key_of_setting(row.when) == changed)
       systems::change_setting(scenario, fmt::format("{}={}", row.ours, defaults.text(row.ours)));
+  // Flink's files derive the workers from the parallelism, and Kafka Streams turns its cache off by a size of 0.
+  if (changed.ends_with(".parallelism")) systems::change_setting(scenario, "cluster.workers.count=1");
+  if (systems::ScenarioSettings(scenario).text("streams.cache") == "false") {
+    systems::change_setting(scenario, "streams.cache=true");
+    systems::change_setting(scenario, "streams.cache_size=0B");
+  }
   scenario.guessed.clear();
   scenario.not_simulated.clear();
   for (std::string& setting : scenario.unresolved) setting.erase(std::min(setting.find(' '), setting.size()));
