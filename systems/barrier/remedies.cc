@@ -217,10 +217,7 @@ class BarrierRemedies {
     set_spare_workers(remedy, needed, spares);
     // With a spare, the job would only begin a restore that the next loss interrupts.
     const Duration saved = loses_workers_in_turn(*loss) ? 0_s : episode_.phases.wait_for_slots;
-    if (loss->end == Time::never() && list_.fails_with(Symptom::kStalled))
-      list_.add_urgent(std::move(remedy), {Symptom::kStalled, Symptom::kSlow});
-    else
-      list_.add(list_.resuming_earlier(saved), std::move(remedy));
+    list_.add(list_.resuming_earlier(saved), std::move(remedy));
   }
 
   /// The linked parallelism as `--set` takes it, if the files derive it from the number of workers; else "".

@@ -235,10 +235,6 @@ class Answering(Linked):
                                               ["engine.checkpoint.timeout"])
         self.assertEqual(len(run["remedies"]), 1)
 
-    def test_a_worker_that_never_returns_gets_a_spare(self):
-        job = COPY + "faults: [{at: 25s, kill: owner-of(events/1)}]\n"
-        self.assert_first_remedy_passes(flink(), job, "convergence", ["cluster.workers.count"])
-
     def test_a_minimum_pause_that_outlasts_the_interval_is_blamed_and_removed(self):
         real = flink("execution.checkpointing.min-pause: 4min")
         job = SUMS.replace("150s", "10min") + QUICK_CRASH.replace("35s", "200s")
