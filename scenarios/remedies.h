@@ -43,9 +43,9 @@ bool is_named_by_a_check(const Remedy& remedy, const RunResult& run);
 /// The recovery time, unless there was no recovery or the run violates only limits on its output.
 Remedy::Figure deciding_figure(const RunResult& run);
 
-/// Puts first the remedies that a check names, then those for wrong results, then those that shorten the deciding
-/// figure, and last the others. Within the last two groups the largest gain comes first: the simulated one if there is
-/// a trial, and else the estimate.
+/// Puts first the remedies that a check names and those for wrong results, in their given order, then those that
+/// shorten the deciding figure, and last the others. Within the last two groups the largest gain comes first: the
+/// simulated one if there is a trial, and else the estimate.
 void sort_remedies(const RunResult& run, std::vector<Remedy>& remedies);
 
 /// Makes the best remedy that saves time the advice of each violated time limit that has no diagnosis of its own.

@@ -35,7 +35,7 @@ class ScenarioSettings {
   std::string real_name(std::string_view key) const;
   /// "`heartbeat.timeout` = 50s", with the real system's key where it has one.
   std::string quoted(std::string_view key) const;
-  /// Adds the setting to `remedy`, and its line for the real system.
+  /// Adds the setting to `remedy`, and its lines for the real system, as the linked files write them.
   void set(scenarios::Remedy& remedy, std::string_view key, const std::string& value) const;
 
  private:
