@@ -166,12 +166,13 @@ Remedy RemedyList::diagnosed_remedy(const Finding& violation) const {
 
 void RemedyList::add_answers(const Finding& violation, std::vector<Remedy>& remedies) const {
   const auto named = std::ranges::find_if(entries_, [&](const Entry& entry) { return entry.is_named_by(violation); });
-  // A remedy that only saves time may change the right key by too little, so the check's own value wins.
-  const bool has_cure = !cure_of(violation).empty();
-  if (named != entries_.end() && (named->remedy.shortens == Remedy::Figure::kNone || !has_cure))
+  // The check's own cure comes first, unless a remedy for the failure changes the same setting.
+  const bool is_replaced = named != entries_.end() &&
+                           (cure_of(violation).empty() || (named->remedy.shortens == Remedy::Figure::kNone &&
+                                                           scenarios::changes_key(named->remedy, violation.setting)));
+  if (is_diagnosed(violation) && !is_replaced) add_once(diagnosed_remedy(violation), remedies);
+  if (named != entries_.end() && (is_replaced || named->diagnosed == violation.setting))
     add_once(named->remedy, remedies);
-  else if (is_diagnosed(violation))
-    add_once(diagnosed_remedy(violation), remedies);
   // Saving time does nothing for a recovery that never ends.
   for (const Entry& entry : entries_)
     if (entry.helps_with(violation) && (entry.remedy.shortens == Remedy::Figure::kNone || phases_are_known()))

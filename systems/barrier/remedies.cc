@@ -122,7 +122,7 @@ class BarrierRemedies {
                   .price = "checkpoints also store the records in flight"};
     list_.set(remedy, "engine.protocol", "unaligned");
     if (any_expired)
-      list_.add_urgent(std::move(remedy), {Symptom::kStalled, Symptom::kSlow});
+      list_.add_urgent(std::move(remedy), {Symptom::kStalled, Symptom::kSlow}, "engine.checkpoint.timeout");
     else
       list_.add({.output_gap = longest}, std::move(remedy));
   }
