@@ -64,7 +64,7 @@ std::vector<LinkedExample> linked_examples() {
     #here
 )"},
       {"flink_standalone", "barrier", "config.yaml",
-       "execution:\n  checkpointing: {interval: 30s, unaligned: true}\nparallelism.default: 2\n"
+       "execution:\n  checkpointing: {interval: 30s, unaligned: true}\nparallelism.default: 3\n"
        "high-availability.type: kubernetes\nrestart-strategy.type: failure-rate\n",
        "flink_version: 1.20.1\n"},
       {"streams", "kafka-streams", "streams.properties",
