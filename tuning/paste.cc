@@ -101,17 +101,12 @@ std::vector<std::string> real_lines(const std::vector<std::string>& choice, cons
   if (table == nullptr) return {};
   const scenarios::Scenario unchanged(scenario.system.kind());
   const systems::ScenarioSettings defaults(unchanged);
-  // A linked file has these already, and a line for one could replace a value of the user's own, such as an id.
-  const auto is_linked = [&](std::string_view key, const std::string& value) {
-    return std::ranges::any_of(scenario.linked_settings, [&](const scenarios::LinkedSetting& linked) {
-      return linked.key == key && linked.value == value;
-    });
-  };
+  // Linked files have the other settings already, and a line for one could replace a value such as the user's own id.
+  const bool is_linked = !scenario.linked_settings.empty();
   std::vector<std::string> changed;
   for (const keys::RealKey& key : table->keys)
-    if (const std::string value = settings.text(key.ours); value != defaults.text(key.ours) &&
-                                                           scenarios::why_ignored(scenario, key.ours).empty() &&
-                                                           !is_linked(key.ours, value))
+    if (const std::string value = settings.text(key.ours);
+        !is_linked && value != defaults.text(key.ours) && scenarios::why_ignored(scenario, key.ours).empty())
       changed.push_back(fmt::format("{}={}", key.ours, value));
   std::vector<std::string> lines = configuration_of(settings, choice, changed);
   lines.insert(lines.begin(), fmt::format("{} configuration:", table->title));
