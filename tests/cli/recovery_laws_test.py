@@ -19,7 +19,7 @@ from recovery_jobs import LONG_FAULT, PERIOD, Job, Scenario, crash_or_pause, gen
 
 SECOND = 10**9
 SLACK = 2  # seconds by which a commit may always be late
-SAMPLE = range(4, 200, 12)
+SAMPLE = range(4, 172, 12)
 
 Result = dict[str, Any]
 

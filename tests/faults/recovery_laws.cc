@@ -9,6 +9,7 @@
 
 #include "faults/cross_check.h"
 #include "faults/kind.h"
+#include "faults/load_faults.h"
 #include "faults/simulated_recovery.h"
 #include "wavetank/random.h"
 
@@ -239,6 +240,7 @@ TEST(RecoveryLaws, the_cross_check_accepts_the_recoveries_of_the_rule) {
 TEST(RecoveryLaws, the_cross_check_finds_an_outage_of_which_the_recovery_has_only_the_end) {
   for_generated_series([](QueueJob& job) {
     LedgerEntry& fault = job.faults[0];
+    if (is_load_fault(fault.kind)) return;  // the fault-free run would have it too
     fault.end = fault.start + 60_s;
     std::vector<Episode> episodes{{.faults = {fault.id}, .began = fault.end - 5_s, .ended = fault.end}};
     cross_check_recoveries(job.held(job.results()), job.faults, episodes);
@@ -254,6 +256,7 @@ TEST(RecoveryLaws, a_short_stall_that_grows_into_a_long_one_is_a_recovery_from_t
   job.every = 200_ms;
   job.batch = job.commit = job.service = 0_s;
   job.faults[0].end = Time::never();
+  job.faults[0].first_effect = job.faults[0].start;
   QueuedResults results = job.results(false);
   results.at(300).written += 2_s;
   results.at(330).written += 80_s;
