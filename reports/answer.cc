@@ -15,6 +15,7 @@
 #include "reports/words.h"
 #include "reports/wrapped.h"
 #include "scenarios/accounting.h"
+#include "scenarios/time_limits.h"
 
 namespace wavetank::reports {
 namespace {
@@ -168,10 +169,6 @@ std::string stays_slower_sentence(const RunResult& run) {
                      for_people(*run.stays_slower_by));
 }
 
-bool is_time_limit(std::string_view check) {
-  return check == "recovery-time" || check == "output-gap" || check == "latency";
-}
-
 std::vector<std::string> harm_clauses(const RunResult& run) {
   const Accounting accounting = accounting_of(run);
   std::vector<std::string> clauses;
@@ -201,7 +198,7 @@ const RunResult* worst_run(const SuiteResult& suite, const ScenarioFigures& scen
     // limits, the slowest of these counts, whose figures stand beside the limits.
     if (failing(suite, *one)) {
       const bool only_slow = one->outcome == scenarios::Outcome::kViolated &&
-                             std::ranges::all_of(scenarios::violated_by(*one), is_time_limit);
+                             std::ranges::all_of(scenarios::violated_by(*one), scenarios::is_time_limit);
       if (!only_slow) return std::tuple(true, size_t{2}, false, 0_s);
       return std::tuple(true, size_t{one->timeline.empty() ? 0u : 1u}, episode != nullptr && episode->censored,
                         scenarios::longest_recovery(*one));

@@ -44,9 +44,6 @@ std::string harmless_clause(const scenarios::RunResult& run);
 /// "" unless the results stayed later than without faults.
 std::string stays_slower_sentence(const scenarios::RunResult& run);
 
-/// Whether the check of this name compares a time with its limit.
-bool is_time_limit(std::string_view check);
-
 /// "a, b and c"; beyond `most` items, "a, b and 3 more".
 std::string in_prose(std::vector<std::string> items, size_t most = SIZE_MAX);
 

@@ -37,9 +37,15 @@ bool gap_belongs_to(const std::string& id, const RunResult& run, const faults::O
 
 std::optional<int64_t> longest_gap_from(const std::string& id, const RunsBySeed& runs) {
   std::optional<int64_t> longest = 0;
-  for (const auto& [seed, run] : runs)
-    if (run->consumer && (id.empty() || gap_belongs_to(id, *run, run->consumer->longest_gap)))
-      keep_longer(longest, run->consumer->longest_gap.length, run->consumer->longest_gap.censored);
+  for (const auto& [seed, run] : runs) {
+    if (!run->consumer) continue;
+    const faults::ConsumerView& view = *run->consumer;
+    for (const faults::FaultGap& gap : view.fault_gaps)
+      if (is_part_of_fault(gap.fault, id)) keep_longer(longest, gap.length, gap.censored);
+    // Results of releases up to 0.4 have only the longest gap of the whole run.
+    if (id.empty() || (view.fault_gaps.empty() && gap_belongs_to(id, *run, view.longest_gap)))
+      keep_longer(longest, view.longest_gap.length, view.longest_gap.censored);
+  }
   return longest;
 }
 

@@ -25,6 +25,7 @@
 #include "reports/without_effect.h"
 #include "reports/words.h"
 #include "reports/wrapped.h"
+#include "scenarios/time_limits.h"
 
 namespace wavetank::reports {
 namespace {
@@ -152,7 +153,7 @@ class ShortAnswer {
   /// The first unexpected violation that is not just a time over its limit; null if there is none.
   const faults::Finding* wrong_behaviour() const {
     for (const std::string& name : scenarios::violated_by(run_, scenario_.expected_violations))
-      if (!is_time_limit(name)) return &*std::ranges::find(run_.findings, name, &faults::Finding::invariant);
+      if (!scenarios::is_time_limit(name)) return &*std::ranges::find(run_.findings, name, &faults::Finding::invariant);
     return nullptr;
   }
 

@@ -18,6 +18,7 @@
 #include "reports/usual_failures.h"
 #include "reports/verdict.h"
 #include "reports/words.h"
+#include "scenarios/time_limits.h"
 
 namespace wavetank::reports {
 namespace {
@@ -39,7 +40,7 @@ bool is_search(const SuiteResult& suite) { return suite.exploration || suite.swe
 bool fails_only_limits(const SuiteResult& suite) {
   const auto run = std::ranges::find_if(suite.runs, [&](const RunResult& one) { return failing(suite, one); });
   if (run == suite.runs.end() || run->outcome != scenarios::Outcome::kViolated) return false;
-  return std::ranges::all_of(scenarios::violated_by(*run), is_time_limit);
+  return std::ranges::all_of(scenarios::violated_by(*run), scenarios::is_time_limit);
 }
 
 /// What explains the verdict, the most important first.
