@@ -7,8 +7,8 @@
 #include <cstdio>
 #include <map>
 
-#include "cli/program.h"
 #include "cli/run_one.h"
+#include "cli/stored_scenario.h"
 #include "env/escape.h"
 #include "env/program_name.h"
 #include "reports/figure_change.h"
@@ -18,7 +18,6 @@
 #include "scenarios/suite/trial_failures.h"
 #include "scenarios/suite/usual_failures.h"
 #include "scenarios/text/reader.h"
-#include "scenarios/text/review.h"
 
 namespace wavetank::cli {
 namespace {
@@ -30,18 +29,6 @@ using scenarios::SuiteResult;
 
 /// A trial stops after the first of these numbers of seeds that decides it.
 constexpr size_t kTrialRounds[] = {reports::kFewestRuns, reports::kFewestPairs, reports::kEnoughSeeds};
-
-/// Event files are looked for beside `path`.
-Result<Scenario> scenario_in_result(const ScenarioResult& result, const std::string& path,
-                                    const std::vector<std::string>& settings) {
-  scenarios::ReadResult read = scenarios::read_scenario_text(program().systems, path, result.text, settings);
-  if (read.scenario) {
-    if (const auto* const review = scenarios::review_extension_of(*read.scenario))
-      read.problems = review->check_inputs(*read.scenario).problems;
-    if (read.problems.empty()) return std::move(*read.scenario);
-  }
-  return make_error(ErrorCode::kInvalid, read.problems.empty() ? "it has no text" : read.problems.front().message);
-}
 
 std::optional<Scenario> failure_named(std::vector<Scenario> failures, const std::string& id) {
   for (Scenario& failure : failures)
@@ -164,8 +151,9 @@ void record_gated_settings(const std::vector<Scenario>& scenarios, SuiteResult& 
     }
 }
 
-reports::Comparison compare_and_try(const SuiteResult& baseline, SuiteResult& suite,
+reports::Comparison compare_and_try(const SuiteResult& stored, SuiteResult& suite,
                                     const scenarios::SuiteOptions& options, const reports::NoiseFloor& floor) {
+  const SuiteResult baseline = with_current_model(stored, suite, options);
   GateTrials trials(baseline, options, floor);
   reports::Comparison comparison = reports::compare_with_trials(
       baseline, suite, floor, [&](const ScenarioResult& before, const ScenarioResult& now, const std::string& id) {

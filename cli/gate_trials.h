@@ -11,8 +11,8 @@ namespace wavetank::cli {
 /// Adds the settings of `scenarios` to their results, so that `suite` can be either side of a comparison.
 void record_gated_settings(const std::vector<scenarios::Scenario>& scenarios, scenarios::SuiteResult& suite);
 
-/// Marks `suite` as interrupted if a trial was.
-reports::Comparison compare_and_try(const scenarios::SuiteResult& baseline, scenarios::SuiteResult& suite,
+/// Compares `suite` with the `stored` baseline. Marks `suite` as interrupted if a trial was.
+reports::Comparison compare_and_try(const scenarios::SuiteResult& stored, scenarios::SuiteResult& suite,
                                     const scenarios::SuiteOptions& options, const reports::NoiseFloor& floor);
 
 }  // namespace wavetank::cli

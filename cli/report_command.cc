@@ -100,7 +100,7 @@ int report_suite(const Request& request, StoredResults results, std::optional<re
   const Result<std::optional<scenarios::SuiteResult>> baseline = read_baseline(request);
   if (!baseline) return complain_of(baseline.error().message);
   if (*baseline) comparison = reports::compare(**baseline, suite, request.report.noise_floor);
-  if (comparison) reports::withdraw_remedies(*comparison, suite);
+  if (*baseline && comparison) reports::withdraw_remedies(*comparison, suite);
   std::optional<std::vector<reports::Trend>> trends;
   if (!request.history.file.empty()) {
     Result<std::vector<reports::Trend>> read = trends_in(request, suite);

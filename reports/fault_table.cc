@@ -36,6 +36,8 @@ struct FaultTimes {
   std::optional<SeedRange> gap;
   std::set<std::string> shared_with;  ///< the other faults of its recoveries
   bool projected = false;
+  bool restarted = false;  ///< in any of its recoveries
+  bool only_late = false;  ///< one of them took no restart, in a system that has restarts
 };
 
 bool is_recovery_from(const faults::Episode& episode, const std::string& id) {
@@ -53,6 +55,8 @@ void add_recoveries(const scenarios::RunResult& run, const std::string& id, Faul
     affected = true;
     longest = std::max(longest, episode.total());
     censored |= episode.censored;
+    times.restarted |= !episode.disturbance;
+    times.only_late |= episode.disturbance && run.counts.of_checkpoints;
     times.projected |= episode.outlasted_input && !episode.censored;
     for (const std::string& other : episode.faults)
       if (written_fault_id(other) != id) times.shared_with.insert(written_fault_id(other));
@@ -129,8 +133,9 @@ void withdraw_unproven(const scenarios::ScenarioResult& scenario, std::string_vi
 std::string fault_remark(const FaultTimes& times) {
   if (!times.recovery) return "no effect";
   if (!times.shared_with.empty())
-    return "shared with " + in_prose({times.shared_with.begin(), times.shared_with.end()}, 3);
-  return times.projected ? "projected" : "";
+    return "shared with " + in_prose({times.shared_with.begin(), times.shared_with.end()}, 4);
+  if (times.projected) return "projected";
+  return times.only_late && !times.restarted ? "no restart" : "";
 }
 
 std::string column_title(std::string_view figure, std::optional<Duration> limit) {

@@ -58,20 +58,14 @@ const FigureChange* figure_named(const std::vector<FigureChange>& figures, std::
   return found == figures.end() ? nullptr : &*found;
 }
 
-/// All times of the table are in seconds, so that they compare at a glance.
-std::string gate_seconds(int64_t ns) {
-  const double seconds = static_cast<double>(ns) / 1e9;
-  return fmt::format("{:.{}f} s", seconds, seconds < 10 ? 2 : seconds < 100 ? 1 : 0);
-}
-
-/// "24.0 s → 27.0 s (limit 60 s)". A time of zero was not measured, or there was nothing to recover from.
+/// "24.0 s → 27.0 s (limit 60.0 s)". A time of zero was not measured, or there was nothing to recover from.
 std::string time_change_cell(const FigureChange* figure, std::optional<Duration> limit) {
   if (figure == nullptr || (figure->before == 0 && figure->now == 0)) return "–";
   const auto length = [](const std::optional<int64_t>& ns) {
-    return !ns ? "unfinished" : *ns == 0 ? "–" : gate_seconds(*ns);
+    return !ns ? "unfinished" : *ns == 0 ? "–" : for_people(Duration{*ns});
   };
   return fmt::format("{} → {}{}", length(figure->before), length(figure->now),
-                     limit ? fmt::format(" (limit {:g} s)", static_cast<double>(limit->ns) / 1e9) : "");
+                     limit ? fmt::format(" (limit {})", for_people(*limit)) : "");
 }
 
 bool is_now_over_limit(const FigureChange* figure, std::optional<Duration> limit) {
@@ -94,7 +88,8 @@ GateRow compared_fault_row(const FaultChange& fault, const ScenarioComparison& c
                    (has_risen(recovery) && std::ranges::any_of(compared.recovery, regressed)) ||
                    (has_risen(gap) && all_gaps != nullptr && regressed(*all_gaps));
   const bool fails = scenario.conclusion == scenarios::ScenarioResult::Conclusion::kFailed;
-  const bool passes = scenario.conclusion == scenarios::ScenarioResult::Conclusion::kPassed;
+  const bool unconfirmed = !compared.untested.empty() && (has_risen(recovery) || has_risen(gap));
+  const bool passes = scenario.conclusion == scenarios::ScenarioResult::Conclusion::kPassed && !unconfirmed;
   const bool alone = compared.faults.size() == 1;
   return {bad || (alone && (fails || std::ranges::any_of(compared.figures, regressed))) ? GateRow::State::kBad
           : passes || (fails && !alone)                                                 ? GateRow::State::kGood

@@ -16,7 +16,8 @@ constexpr size_t kShortestCredential = 8;
 constexpr size_t kLongestWord = 2048;
 
 bool is_sensitive_name(std::string_view name) {
-  return mentions_any(lower_case(name),
+  const std::string lower = lower_case(name);
+  return lower.ends_with("key") || lower.ends_with("pass") || mentions_any(lower,
                       {"passw", "pwd", "passphrase", "secret", "token", "credential", "auth", "jaas", "apikey",
                        "api-key", "api_key", "access", "sig", "private", "headers", ".key", "-key", "user-info"});
 }

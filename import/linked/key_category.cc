@@ -220,6 +220,27 @@ KeyCategory category_of_entry(const FileEntry& entry, std::string_view importer)
   return entry.role == Role::kField ? category_of_field(entry) : category_of_setting(entry, importer);
 }
 
+bool is_engine_credential(const FileEntry& entry, std::string_view importer) {
+  return entry.role == FileEntry::Role::kOption && category_of_setting(entry, importer).critical;
+}
+
+bool is_partly_simulated(const FileEntry& entry) {
+  const std::string words = dotted_words(entry.own);
+  // Flink refuses state with another number of key groups, and a checkpoint of Spark keeps its partitions.
+  if (is_in_namespace("pipeline.max.parallelism spark.sql.shuffle.partitions", words)) return true;
+  // Instances with the same static id fence each other.
+  return words.ends_with("group.instance.id") && !mentions(entry.value, "$");
+}
+
+bool names_the_group(const FileEntry& entry, std::span<const FileEntry> entries, std::string_view importer) {
+  if (!importer.starts_with("kafka") ||
+      !is_in_namespace("*.spring.application.name *.quarkus.application.name", dotted_words(entry.own)))
+    return false;
+  return std::ranges::none_of(entries, [](const FileEntry& other) {
+    return is_in_namespace("*.application.id *.group.id *.bindings.*.group", dotted_words(other.own));
+  });
+}
+
 std::string minor_version_in(std::string_view text) {
   if (text.starts_with('v')) text.remove_prefix(1);
   const std::vector<std::string> numbers = words_of(text.substr(0, text.find_first_not_of("0123456789._")), "._");

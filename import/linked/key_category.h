@@ -1,6 +1,7 @@
 // What a key of a linked file is about, and so whether a change of it can affect fault tolerance.
 #pragma once
 
+#include <span>
 #include <string>
 #include <string_view>
 
@@ -24,6 +25,16 @@ inline constexpr KeyCategory kCredentialCategory{"credential"};
 /// Decided by the namespace of the key, so that an option of a later release of the engine is critical too.
 /// `importer` is Importer::name.
 KeyCategory category_of_entry(const FileEntry& entry, std::string_view importer);
+
+/// Whether a credential is one that the engine or a client needs, so that adding or removing it can stop the job.
+bool is_engine_credential(const FileEntry& entry, std::string_view importer);
+
+/// Whether the real system does more with this value than a simulation, which always starts without stored state and
+/// gives each instance an identity of its own. A change is then untested although the model has the setting.
+bool is_partly_simulated(const FileEntry& entry);
+
+/// Whether Spring or Quarkus takes `entry` for the id of the application or group, because `entries` name none.
+bool names_the_group(const FileEntry& entry, std::span<const FileEntry> entries, std::string_view importer);
 
 /// "1.20" for "v1_20" and "1.20.1-java17"; "" if `text` does not begin with a version.
 std::string minor_version_in(std::string_view text);

@@ -26,6 +26,7 @@ struct JudgedEntry {
   KeyCategory category;
   std::vector<std::string> settings = {};
   std::optional<std::string> exact = {};  ///< its value in a scenario's notation, if a key table converts it
+  bool is_needed = false;                 ///< a credential of the engine or a client
 };
 
 /// Whether the two names end alike, as `spec.executor.instances` and `spark.executor.instances` do.
@@ -48,6 +49,7 @@ bool is_source_of(const JudgedEntry& judged, const Choice& choice, bool alone_on
 void find_settings(JudgedEntry& judged, std::string_view system, const std::vector<Choice>& choices,
                    bool alone_on_line) {
   const FileEntry& entry = judged.entry;
+  if (is_partly_simulated(entry)) return;
   const keys::RealKey* const row = entry.role == FileEntry::Role::kField ? nullptr : keys::find_real(system, entry.own);
   const Result<std::string> converted = row != nullptr ? keys::to_ours(*row, entry.value) : Result<std::string>();
   const bool is_converted = row != nullptr && row->form != keys::Form::kName && converted;
@@ -138,6 +140,8 @@ LinkedKey recorded_key(const JudgedEntry& judged, const std::string& declared_ve
     key.critical = engine_version_of_image(entry.value, declared_version);
   } else if (category == kVersionCategory) {
     key.critical = minor_version_in(entry.value).empty() ? key.normalized : minor_version_in(entry.value);
+  } else if (category == kCredentialCategory) {
+    if (judged.is_needed) key.critical = "(set)";
   } else if (category.critical) {
     key.settings = judged.settings;
     if (!judged.exact) key.critical = key.normalized.empty() ? "(empty)" : key.normalized;
@@ -150,6 +154,7 @@ LinkedKey recorded_key(const JudgedEntry& judged, const std::string& declared_ve
 Result<std::vector<LinkedKey>> linked_keys_of(const std::vector<std::string>& paths, const Importer& importer,
                                               const RealInputs& inputs, const Choices& choices) {
   std::vector<JudgedEntry> all;
+  std::vector<FileEntry> entries;
   std::map<std::string, int> entries_at;
   for (const std::string& path : paths) {
     const Result<TextFile> file = read_text_file(path);
@@ -157,7 +162,9 @@ Result<std::vector<LinkedKey>> linked_keys_of(const std::vector<std::string>& pa
     for (const FileEntry& entry : entries_of_file(*file, importer, inputs)) {
       all.push_back({entry, std::filesystem::path(path).lexically_normal().string(), file->place(entry.line),
                      category_of_entry(entry, importer.name)});
+      all.back().is_needed = is_engine_credential(entry, importer.name);
       ++entries_at[all.back().place];
+      entries.push_back(entry);
     }
   }
   const std::vector<Choice> chosen = choices.all();
@@ -167,6 +174,7 @@ Result<std::vector<LinkedKey>> linked_keys_of(const std::vector<std::string>& pa
     if (judged.category == kApplicationCategory &&
         (!judged.settings.empty() || is_unresolved_entry(judged.entry, choices)))
       judged.category = kEngineCategory;
+    if (names_the_group(judged.entry, entries, importer.name)) judged.category = kEngineCategory;
     if (judged.category == kVersionCategory) declared_version = minor_version_in(judged.entry.value);
   }
   follow_placeholders(all);

@@ -80,9 +80,11 @@ std::string fault_phrase(const faults::Fault& fault) {
   std::string text = effect_words(fault);
   if (fault.trigger.kind == faults::Trigger::Kind::kPeriod) text += " every " + format_option(fault.trigger.period);
   if (fault.permanent) return text + " (permanent)";
-  if (!fault.lasting) return text;
   const faults::FaultKind* const kind = faults::find_fault_kind(fault.kind);
-  return kind != nullptr && kind->lasting_key == "restart_after"
+  const bool restarts = kind != nullptr && kind->lasting_key == "restart_after";
+  // The node then stays down until the input ends, which users do not expect of a crash.
+  if (!fault.lasting) return restarts && !fault.until ? text + " (no restart_after)" : text;
+  return restarts
              ? fmt::format("{} (back after {})", text, format_option(*fault.lasting))
              : fmt::format("{} for {}", text, format_option(*fault.lasting));
 }

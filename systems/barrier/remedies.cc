@@ -45,7 +45,7 @@ class BarrierRemedies {
     const systems::ScenarioSettings& settings = list_.settings();
     const faults::LedgerEntry* const loss = list_.worker_loss();
     // A machine that still runs refuses the heartbeats for its dead process.
-    const bool refused = loss != nullptr && (loss->kind == "kill" || loss->kind == "stop");
+    const bool refused = loss != nullptr && (loss->kind == "kill" || loss->kind == "stop" || loss->kind == "replace");
     const Duration refusals = config_.heartbeat.interval * config_.heartbeat.rpc_failures;
     const std::string heartbeat =
         settings.quoted(refused && refusals > 0_s && refusals < config_.heartbeat.timeout ? "engine.heartbeat.interval"

@@ -101,7 +101,7 @@ class Keys(Linked):
                 "state.new-option": "untested",
                 "heartbeat.interval": "simulated",
                 "shop.currency": "harmless",
-                "security.ssl.key-password": "harmless",
+                "security.ssl.key-password": "untested",
                 "taskmanager.memory.process.size": "untested",
             },
         )
@@ -145,6 +145,7 @@ class Keys(Linked):
 class Secrets(Linked):
     def test_no_file_has_a_secret_or_anything_derived_from_it(self):
         secret = "s3.secret-key: hunter2\ns3.endpoint: https://me:hunter2@s3\nenv.java.opts.all: -Ddb.pass=hunter2\n"
+        secret += "fs.azure.x: Endpoint=sb://a/;AccountKey=hunter2\nfs.y: https://h/?key=hunter2&pass=hunter2\n"
         secret += "fs.proxy: https://me:${first}@${second}\nfirst: hunter2\nsecond: proxy\n"
         self.link("flink", CONFIG + secret.replace("hunter2", "letmein"), "config.yaml")
         other = json.loads((self.folder / "main.json").read_text())["scenarios"][0]["linked_keys"]

@@ -182,7 +182,9 @@ class Reach(Importing):
         self.counted(crash, reactive, code=PASSED)
         self.imported("flink", config, "--link", settings=["workload.rate=2/s", reactive])
         self.counted(crash, code=PASSED)
-        self.assertNotIn("scheduler-mode", (self.folder / "r.json").read_text())
+        results = json.loads((self.folder / "r.json").read_text())
+        del results["scenarios"][0]["linked_keys"]  # every key of the file, whatever its effect
+        self.assertNotIn("scheduler-mode", json.dumps(results))
 
 
 if __name__ == "__main__":

@@ -31,7 +31,7 @@ const std::map<std::string_view, std::vector<std::string_view>> kAllowed = {
     {"verify", {"env/", "io/", "engine/", "faults/", "oracle/", "scenarios/", "systems/"}},
     {"reports",
      {"env/", "io/", "scenarios/result.h", "scenarios/accounting.h", "scenarios/remedies.h", "scenarios/unconfirmed.h",
-      "tuning/result/", "verify/result/", "faults/finding.h", "faults/consumer_view.h"}},
+      "scenarios/time_limits.h", "tuning/result/", "verify/result/", "faults/finding.h", "faults/consumer_view.h"}},
     {"import", {"env/", "io/", "engine/", "scenarios/", "systems/"}},
     {"supervisor", {"env/", "io/", "sim/queue.h", "sim/trace_digest.h"}},
     {"real",

@@ -391,35 +391,6 @@ bool Coordinator::dispatch_task(Address from, const Message& message) {
   }
 }
 
-// Flink's RPCs.
-
-bool Coordinator::dispatch_rpc(Address from, const Message& message) {
-  if (message.type == type_of<RpcRequest>) {
-    if (const auto request = decode<RpcRequest>(message.head))
-      env_->send(from, make_message(RpcResponse{request->sent, env_->incarnation()}));
-    return true;
-  }
-  if (message.type != type_of<RpcResponse>) return false;
-  if (const auto response = decode<RpcResponse>(message.head); response && connections_) {
-    connections_->respond(from.node, *response, env_->now());
-    send_requests();
-  }
-  return true;
-}
-
-void Coordinator::tick_connections() {
-  const WorkerConnections::Expired expired = connections_->tick(env_->now());
-  send_requests();
-  for (const NodeId node : expired.workers) worker_lost(roster_.give_up(node), LostReason::kSilent);
-  for (const uint64_t checkpoint : expired.checkpoints)
-    if (checkpoints_) act(checkpoints_->skip(checkpoint, env_->now(), AbortReason::kTriggerTimedOut));
-}
-
-void Coordinator::send_requests() {
-  for (const auto& [node, request] : connections_->take_requests())
-    env_->send({node, kRoleActor}, make_message(request));
-}
-
 // Workers.
 
 /// Returns whether the worker is known.

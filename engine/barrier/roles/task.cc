@@ -396,13 +396,6 @@ bool Task::dispatch_control(const Message& message) {
   }
 }
 
-void Task::stop_for_savepoint(const Message& message) {
-  const auto stop = decode<StopTask>(message.head);
-  if (!stop || stop->attempt != deployment_.attempt) return;
-  stopping_ = true;
-  send_to_coordinator(TaskStopped{deployment_.attempt, deployment_.task});
-}
-
 /// A new coordinator leads, and needs this task's status.
 bool Task::follow_coordinator(const Message& message) {
   if (message.type != type_of<CoordinatorMoved>) return false;

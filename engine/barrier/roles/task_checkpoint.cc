@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/barrier/control/rescale_messages.h"
 #include "engine/barrier/roles/incremental_snapshot.h"
 #include "engine/barrier/roles/task.h"
 #include "engine/barrier/store/catalogue.h"
@@ -247,6 +248,13 @@ void Task::abort(uint64_t checkpoint) {
   if (abandon_upload) abandon_uploads(checkpoint);
   if (abandoned != 0) report(events::BarrierAbandoned{static_cast<int64_t>(abandoned), number()});
   send_to_coordinator(ConfirmAborted{deployment_.attempt, checkpoint, deployment_.task});
+}
+
+void Task::stop_for_savepoint(const Message& message) {
+  const auto stop = decode<StopTask>(message.head);
+  if (!stop || stop->attempt != deployment_.attempt) return;
+  stopping_ = true;
+  send_to_coordinator(TaskStopped{deployment_.attempt, deployment_.task});
 }
 
 }  // namespace wavetank::engine::barrier
