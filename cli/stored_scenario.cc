@@ -1,4 +1,5 @@
-// A repeated run keeps the form of its release, so that the comparison treats it as it treats any result of that release.
+// A repeated run keeps the form of its release, so that the comparison treats it as it treats any result of that
+// release.
 #include "cli/stored_scenario.h"
 
 #include <fmt/format.h>
@@ -55,7 +56,7 @@ void replace_stored_run(scenarios::RunResult& stored, scenarios::RunResult repea
 }  // namespace
 
 Result<scenarios::Scenario> scenario_in_result(const scenarios::ScenarioResult& result, const std::string& path,
-                                    const std::vector<std::string>& settings) {
+                                               const std::vector<std::string>& settings) {
   scenarios::ReadResult read = scenarios::read_scenario_text(program().systems, path, result.text, settings);
   if (read.scenario) {
     if (const auto* const review = scenarios::review_extension_of(*read.scenario))

@@ -163,8 +163,8 @@ void judge_keys(const scenarios::ScenarioResult& before, const scenarios::Scenar
 void withdraw_remedies(const Comparison& comparison, scenarios::SuiteResult& suite) {
   for (const ScenarioComparison& compared : comparison.scenarios)
     for (scenarios::RunResult& run : suite.runs)
-      if ((!compared.regressions.empty() || !compared.untested.empty()) && run.scenario == compared.name && run.path == compared.path &&
-          !run.remedies_tried)
+      if ((!compared.regressions.empty() || !compared.untested.empty()) && run.scenario == compared.name &&
+          run.path == compared.path && !run.remedies_tried)
         run.remedies.clear();
 }
 

@@ -173,7 +173,8 @@ std::string gate_command(const scenarios::SuiteResult& suite, const Comparison& 
     if (comparison.regressed == 0 && scenario.runs < kFewestRuns &&
         std::ssize(scenario.untested) >
             std::ranges::count(scenario.changed_keys, ChangedKey::Kind::kUntested, &ChangedKey::kind))
-      return fmt::format("To decide it, write the baseline with --seeds {}, and run the gate with the same seeds.", kFewestRuns);
+      return fmt::format("To decide it, write the baseline with --seeds {}, and run the gate with the same seeds.",
+                         kFewestRuns);
   const std::string accept = comparison.regressed == 0 ? accept_option(suite, comparison) : "";
   return accept.empty() ? "" : "To accept that, add to `wavetank run`: " + accept;
 }

@@ -61,7 +61,7 @@ class ShortAnswer {
         options_(options),
         ink_(options.color),
         all_(worst_first(suite_)),
-        one_(all_.front()),
+        one_(*std::ranges::find_if(all_, [](const ScenarioFigures& each) { return !each.runs.empty(); })),
         scenario_(*one_.scenario),
         run_(*worst_run(suite_, one_)) {}
 

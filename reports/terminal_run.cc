@@ -235,7 +235,7 @@ class RunReport {
 std::string render_run(const Contents& contents, const TerminalOptions& options) {
   if (contents.comparison != nullptr && !options.verbose) return render_gate_answer(contents, options);
   if (!contents.suite.real_searches.empty()) return render_searches(contents, options);
-  if (is_answered_briefly(contents, options) && !contents.suite.scenarios.empty())
+  if (is_answered_briefly(contents, options) && scenario_of(contents.suite, contents.suite.runs.front()) != nullptr)
     return render_short_answer(contents, options);
   const std::vector<ScenarioFigures> all = worst_first(contents.suite);
   const RunResult* const worst = all.empty() ? nullptr : worst_run(contents.suite, all.front());

@@ -17,9 +17,10 @@ constexpr size_t kLongestWord = 2048;
 
 bool is_sensitive_name(std::string_view name) {
   const std::string lower = lower_case(name);
-  return lower.ends_with("key") || lower.ends_with("pass") || mentions_any(lower,
-                      {"passw", "pwd", "passphrase", "secret", "token", "credential", "auth", "jaas", "apikey",
-                       "api-key", "api_key", "access", "sig", "private", "headers", ".key", "-key", "user-info"});
+  return lower.ends_with("key") || lower.ends_with("pass") ||
+         mentions_any(
+             lower, {"passw", "pwd", "passphrase", "secret", "token", "credential", "auth", "jaas", "apikey", "api-key",
+                     "api_key", "access", "sig", "private", "headers", ".key", "-key", "user-info"});
 }
 
 /// Removes `user:password` before an `@`, with or without a scheme.

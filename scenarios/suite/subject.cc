@@ -84,9 +84,8 @@ std::string fault_phrase(const faults::Fault& fault) {
   const bool restarts = kind != nullptr && kind->lasting_key == "restart_after";
   // The node then stays down until the input ends, which users do not expect of a crash.
   if (!fault.lasting) return restarts && !fault.until ? text + " (no restart_after)" : text;
-  return restarts
-             ? fmt::format("{} (back after {})", text, format_option(*fault.lasting))
-             : fmt::format("{} for {}", text, format_option(*fault.lasting));
+  return restarts ? fmt::format("{} (back after {})", text, format_option(*fault.lasting))
+                  : fmt::format("{} for {}", text, format_option(*fault.lasting));
 }
 
 }  // namespace

@@ -73,7 +73,7 @@ class Alias(Case):
         self.wavetank("init job.yaml --system flink")
         self.assertIn("\nsystem: flink\n", (self.folder / "job.yaml").read_text())
         self.assertIn("of Flink, ", self.wavetank("run job.yaml"))
-        self.assertIn("(the `barrier` engine, ", self.wavetank("run job.yaml --set system=barrier"))
+        self.assertIn("of the `barrier` engine, ", self.wavetank("run job.yaml --set system=barrier"))
 
     def test_the_alias_is_explained_suggested_and_in_the_schema(self):
         self.assertIn("`engine.profile` defaults to `flink-2`", self.wavetank("explain flink"))

@@ -56,7 +56,7 @@ size_t times_in(const std::string& text, const std::string& part) {
 TEST(KeyFigures, a_long_stall_without_a_time_limit_is_no_bare_pass) {
   SuiteResult suite = job_that_stalls(967_s, 709_s);
   const SuiteVerdict verdict = verdict_of({suite});
-  EXPECT_EQ(verdict.in_capitals(), "PASSED, but the output stalled for minutes and no time limit is set");
+  EXPECT_EQ(verdict.in_capitals(), "PASSED, but the output gap lasted minutes and no time limit is set");
   EXPECT_EQ(verdict.tone, "doubt");
   EXPECT_EQ(verdict.exit_code, 0);
   EXPECT_NE(render_run({suite}, {}).find("expect.output_gap"), std::string::npos);
@@ -87,16 +87,16 @@ TEST(KeyFigures, the_objective_is_met_missed_or_not_proven) {
   EXPECT_EQ(objective_of(suite), "");
   scenario.recovery_limit = 8_min;
   scenario.subject.output_gap_limit = 6_min;
-  EXPECT_EQ(objective_of(suite), "The job meets its objective for recovery time and output gap.");
+  EXPECT_EQ(objective_of(suite), "The job meets its limit on recovery time and output gap.");
   scenario.conclusion = ScenarioResult::Conclusion::kInconclusive;
-  EXPECT_EQ(objective_of(suite), "It is not proven that the job meets its objective.");
+  EXPECT_EQ(objective_of(suite), "It is not proven that the job meets its limits.");
   scenario.conclusion = ScenarioResult::Conclusion::kFailed;
   EXPECT_EQ(objective_of(suite), "") << "a job that fails another check is not praised";
   scenario.recovery_limit = 5_min;
-  EXPECT_EQ(objective_of(suite), "The job misses its objective for recovery time by 63.0 s.");
+  EXPECT_EQ(objective_of(suite), "The job exceeds its limit on recovery time by 63.0 s.");
   scenario.recovery_limit = 8_min;
   scenario.recovery.censored = 1;
-  EXPECT_EQ(objective_of(suite), "The job misses its objective for recovery time.")
+  EXPECT_EQ(objective_of(suite), "The job exceeds its limit on recovery time.")
       << "an unfinished one meets no limit";
 }
 
@@ -139,7 +139,7 @@ TEST(KeyFigures, every_report_lists_the_worst_scenario_first) {
   }
   EXPECT_NE(terminal.find("! stalled"), std::string::npos) << terminal;
   EXPECT_EQ(objective_of(suite),
-            "Of 5 scenarios, 1 fails a check, 1 meets its objective and 3 pass without a time limit.");
+            "Of 5 scenarios, 1 fails a check, 1 meets its limits and 3 pass without a time limit.");
 }
 
 TEST(KeyFigures, a_regression_comes_before_a_pass) {

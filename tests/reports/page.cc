@@ -323,7 +323,8 @@ TEST(TuningPage, no_text_becomes_markup) {
 TEST(TuningPage, without_a_recommendation_it_says_so) {
   tuning::Tuning tuning = example_tuning("shop");
   tuning.recommendation = {};
-  EXPECT_NE(html_page(tuning, "a build").find("No recommendation</h1>"), std::string::npos);
+  tuning.decision = {};
+  EXPECT_NE(html_page(tuning, "a build").find("No setting is recommended</h1>"), std::string::npos);
   expect_well_formed(html_page(tuning::Tuning{}, ""));
 }
 
