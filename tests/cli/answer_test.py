@@ -77,7 +77,8 @@ class Answers(unittest.TestCase):
             run["consumer"]["latency"]["p99_ns"] = p99 * 10**9
             run["consumer"]["longest_gap"]["length_ns"] = gap * 10**9
         (self.folder / "r.json").write_text(json.dumps(self.results))
-        self.assertIn("In the worst of 2 runs, the p99 latency was 5.00 s", self.wavetank("report", "r.json", "--verbose"))
+        printed = self.wavetank("report", "r.json", "--verbose")
+        self.assertIn("In the worst of 2 runs, the p99 latency was 5.00 s", printed)
 
     def test_guesses_and_unmeasured_faults_are_marked(self):
         self.simulate(FLINK.replace("kill: owner-of(sums/1)", "kill: coordinator-1") + "guessed: [workload.rate]\n")

@@ -48,7 +48,8 @@ class Copies(unittest.TestCase):
         """The run's result, its verdicts by invariant, and its output rows without their partitions."""
         overrides = [word for setting in settings for word in ("--set", setting)]
         files = ["--rows", "rows.csv", "--json", "result.json"]
-        self.printed = self.wavetank("run", str(path), "--seed", "1", "-j", "1", "--verbose", *files, *overrides, code=code)
+        self.printed = self.wavetank("run", str(path), "--seed", "1", "-j", "1", "--verbose", *files, *overrides,
+                                     code=code)
         run = json.loads((self.folder / "result.json").read_text())["runs"][0]
         with (self.folder / "rows.csv").open(newline="") as file:
             rows = sorted([row[0], *row[2:]] for row in csv.reader(file))

@@ -106,6 +106,19 @@ class Keys(Linked):
             },
         )
 
+    def test_a_key_that_stored_state_or_an_identity_depends_on_is_untested(self):
+        self.link("flink", CONFIG, "config.yaml")
+        key_groups = self.classes(CONFIG + "pipeline.max-parallelism: 256\n")
+        self.assertEqual(key_groups["pipeline.max-parallelism"], "untested")
+        streams = "spring.application.name=meters\nspring.kafka.streams.properties.commit.interval.ms=500\n"
+        for own_id, expected in (("", "untested"), ("spring.kafka.streams.application-id=meters\n", "harmless")):
+            self.link("kafka-streams", streams + own_id, "application.properties")
+            renamed = self.classes(streams.replace("meters", "meters-v2") + own_id)
+            self.assertEqual(renamed, {"spring.application.name": expected})
+        self.link("kafka-streams", "application.id=meters\n", "streams.properties")
+        shared = self.classes("application.id=meters\nconsumer.group.instance.id=meters-1\n")
+        self.assertEqual(shared["consumer.group.instance.id"], "untested")
+
     def test_another_notation_is_no_change(self):
         self.link("flink", CONFIG, "config.yaml")
         for text in (
