@@ -116,7 +116,7 @@ class KeyComparison {
     if (is_risk) return std::ranges::count_if(keys, is_lost) == 1 && add_where(is_lost);
     return add_where([&](const ChangedKey& key) {
              return depends_on_setting(key, setting) ||
-                    (setting.key == setting.real && is_name_of_key(setting.key, key.key));
+                    (!setting.real.empty() && is_name_of_key(setting.real, key.key));
            }) ||
            (is_derived(setting.key) &&
             add_where([](const ChangedKey& key) { return key.kind == KeyKind::kSimulated; }));
