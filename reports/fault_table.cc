@@ -93,7 +93,7 @@ class TableTimes {
   std::string text(const SeedRange& range) const {
     if (range.most == 0_s) return "none";
     const std::string least = text(range.least);
-    const std::string most = (range.censored ? "over " : "") + text(range.most);
+    std::string most = (range.censored ? "over " : "") + text(range.most);
     if (most.ends_with(least) && (range.censored || most == least)) return most;
     if (minutes_ || range.censored) return fmt::format("{} to {}", least, most);
     return fmt::format("{}–{}", least.substr(0, least.find(' ')), most);

@@ -168,13 +168,10 @@ std::string gate_command(const scenarios::SuiteResult& suite, const Comparison& 
   for (const ScenarioComparison& scenario : comparison.scenarios)
     for (const FailureTrial& trial : scenario.trials)
       if (!trial.regression.empty()) return "To see the trial: " + trial.command;
-  // Accepting a key does not settle a rise that too few seeds have left open.
   for (const ScenarioComparison& scenario : comparison.scenarios)
-    if (comparison.regressed == 0 && scenario.runs < kFewestRuns &&
-        std::ssize(scenario.untested) >
-            std::ranges::count(scenario.changed_keys, ChangedKey::Kind::kUntested, &ChangedKey::kind))
+    if (comparison.regressed == 0 && has_unconfirmed_rise(scenario))
       return fmt::format("To decide it, write the baseline with --seeds {}, and run the gate with the same seeds.",
-                         kFewestRuns);
+                         scenario.runs < kFewestRuns ? kFewestRuns : kEnoughSeeds);
   const std::string accept = comparison.regressed == 0 ? accept_option(suite, comparison) : "";
   return accept.empty() ? "" : "To accept that, add to `wavetank run`: " + accept;
 }

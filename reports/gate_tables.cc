@@ -139,10 +139,11 @@ std::string gate_key_table(const Comparison& comparison, const TerminalOptions& 
   std::string text;
   while (!keys.empty()) {
     const std::string file = keys.front().file;
-    const auto others = std::ranges::stable_partition(keys, [&](const ChangedKey& key) { return key.file == file; });
+    const auto others =
+        std::stable_partition(keys.begin(), keys.end(), [&](const ChangedKey& key) { return key.file == file; });
     text += fmt::format("  {}\n", file.empty() ? "settings of the scenario" : escape::terminal(file));
-    text += key_lines({keys.begin(), others.begin()}, options);
-    keys.erase(keys.begin(), others.begin());
+    text += key_lines({keys.begin(), others}, options);
+    keys.erase(keys.begin(), others);
   }
   if (omitted > 0) text += fmt::format("    and {} (--verbose)\n", counted(omitted, "more harmless key"));
   // Where no key explains it, the scenario's first changed line may: a longer fault, or more input.

@@ -122,12 +122,13 @@ class ShortAnswer {
     return figures.empty() ? "" : capitalized(in_prose(figures)) + ".";
   }
 
-  /// The runs at other phases are not in the table, so they are named if they exceed it by more than a twentieth.
+  /// The runs at other phases are not in the table, so they are named if they exceed it.
   std::string other_phases() const {
     if (!scenario_.reasons.empty()) return {};
     const auto exceeds = [&](Duration time, std::string_view key) {
       const KeyFigure* const figure = one_.find(key);
-      return figure != nullptr && figure->limit && time - time / 20 > Duration{figure->value.value_or(0)};
+      return figure != nullptr && figure->limit && time > Duration{figure->value.value_or(0)} &&
+             for_people(time) != figure->text;
     };
     for (const scenarios::RunResult* run : one_.runs)
       if (run->phase &&

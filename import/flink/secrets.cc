@@ -16,11 +16,9 @@ constexpr size_t kShortestCredential = 8;
 constexpr size_t kLongestWord = 2048;
 
 bool is_sensitive_name(std::string_view name) {
-  const std::string lower = lower_case(name);
-  return lower.ends_with("key") || lower.ends_with("pass") ||
-         mentions_any(
-             lower, {"passw", "pwd", "passphrase", "secret", "token", "credential", "auth", "jaas", "apikey", "api-key",
-                     "api_key", "access", "sig", "private", "headers", ".key", "-key", "user-info"});
+  return mentions_any(lower_case(name),
+                      {"passw", "pwd", "passphrase", "secret", "token", "credential", "auth", "jaas", "apikey",
+                       "api-key", "api_key", "access", "sig", "private", "headers", ".key", "-key", "user-info"});
 }
 
 /// Removes `user:password` before an `@`, with or without a scheme.
@@ -74,7 +72,9 @@ bool introduces_secret(std::string_view text) {
   if (text.ends_with("  ")) return false;
   const std::string_view name = assigned_name(text);
   if (text.back() == ' ' && (!name.starts_with('-') || !text.substr(0, text.size() - 1).ends_with(name))) return false;
-  return is_sensitive_name(name);
+  // As in `AccountKey=` or `?pass=`. In JSON, a member called "key" holds the name of an option.
+  const std::string lower = lower_case(name);
+  return is_sensitive_name(name) || (text.back() == '=' && (lower.ends_with("key") || lower.ends_with("pass")));
 }
 
 /// Removes the string literals from calls of SQL functions that take a key, such as AES_DECRYPT(x, 'key').

@@ -139,7 +139,8 @@ class EntryReader {
     for (const auto& [name, option] : session.all()) add_property(EntryRole::kOption, option);
     for (const auto& [table, options] : table_options(file))
       for (const auto& [name, option] : options.all())
-        add(EntryRole::kEngineValue, table + "." + name, name, option.value, line_of_place(option.place));
+        add(EntryRole::kEngineValue, fmt::format("{}.{}", table, name), name, option.value,
+            line_of_place(option.place));
   }
 
   void read_embedded(const TextFile& file) {

@@ -30,9 +30,8 @@ void stamp(const Call& call, const std::filesystem::path& path, Kernel::FileDate
 }  // namespace
 
 std::filesystem::path path_for(const Call& call, int descriptor, uint64_t name) {
-  const std::filesystem::path start = descriptor == AT_FDCWD
-                                          ? fmt::format("/proc/{}/cwd", call.thread.tid)
-                                          : fmt::format("/proc/{}/fd/{}", call.thread.tid, descriptor);
+  std::filesystem::path start = descriptor == AT_FDCWD ? fmt::format("/proc/{}/cwd", call.thread.tid)
+                                                       : fmt::format("/proc/{}/fd/{}", call.thread.tid, descriptor);
   if (name == 0) return start;
   const std::string text = call.thread.read_text(name);
   // These prefixes would lead to the supervisor's own files.

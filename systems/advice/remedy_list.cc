@@ -183,7 +183,8 @@ std::vector<Remedy> RemedyList::ranked() const {
   std::vector<const Finding*> violations;
   for (const Finding& finding : run_.findings)
     if (finding.verdict == Verdict::kViolated) violations.push_back(&finding);
-  std::ranges::stable_partition(violations, [](const Finding* each) { return !shows(*each, Symptom::kSlow); });
+  std::stable_partition(violations.begin(), violations.end(),
+                        [](const Finding* each) { return !shows(*each, Symptom::kSlow); });
   std::vector<Remedy> remedies;
   for (const Finding* const violation : violations) add_answers(*violation, remedies);
   const bool accompanied = std::ranges::any_of(remedies, [](const Remedy& remedy) {

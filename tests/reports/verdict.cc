@@ -124,7 +124,7 @@ TEST(Verdict, records_that_came_too_late_are_told_beside_it_and_fail_nothing) {
 
   suite.scenarios.front().late_expected = true;
   expect_verdict({suite}, "passed", 0);
-  EXPECT_EQ(render_run({suite}, {}).find("too late"), std::string::npos);
+  EXPECT_EQ(render_run({suite}, {}).find("out_of_order"), std::string::npos);
   EXPECT_EQ(to_annotations({suite}, ""), "");
 }
 

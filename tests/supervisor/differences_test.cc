@@ -197,7 +197,7 @@ NamedProbes probes_of_transfers() {
              result_is(::sendto(ends.client, "x", 1, MSG_DONTWAIT, reinterpret_cast<sockaddr*>(&name), sizeof name));
              iovec part{&name, 1};
              msghdr message{.msg_name = &name, .msg_namelen = sizeof name, .msg_iov = &part, .msg_iovlen = 1};
-             ::recvmsg(ends.server, &message, 0);
+             std::ignore = ::recvmsg(ends.server, &message, 0);
              result_is(message.msg_namelen);
            }},
           {"`splice` of 1 byte from a socket, for which Go falls back to a copy",

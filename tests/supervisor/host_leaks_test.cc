@@ -66,7 +66,7 @@ void leak_packet_time() {
   ::send(socket, "x", 1, 0);
   std::array<uint64_t, 8> control{};
   msghdr message{.msg_control = control.data(), .msg_controllen = sizeof control};
-  ::recvmsg(socket, &message, 0);
+  std::ignore = ::recvmsg(socket, &message, 0);
   note_bytes("control", control);
 }
 
