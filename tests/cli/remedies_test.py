@@ -65,7 +65,9 @@ class Remedies(unittest.TestCase):
     def simulate(self, text, *settings, options=()):
         (self.folder / "s.yaml").write_text(text)
         overrides = [word for setting in settings for word in ("--set", setting)]
-        self.printed = self.wavetank("run", "s.yaml", "-j", "1", "--json", "r.json", *overrides, *options)
+        seed = () if {"--seed", "--seeds"} & set(options) else ("--seed", "1")
+        self.printed = self.wavetank("run", "s.yaml", "-j", "1", "--json", "r.json", "--verbose", *seed, *overrides,
+                                     *options)
         self.results = json.loads((self.folder / "r.json").read_text())
         self.answer = " ".join(self.results["answer"])
         return self.results["runs"][0]
@@ -138,7 +140,8 @@ class Remedies(unittest.TestCase):
 
     def test_a_suite_tries_the_remedies_of_its_quoted_run_only(self):
         self.simulate(DEAD_SLOTS, options=["--remedies", "--seeds", "2"])
-        first, second = (run["remedies"] for run in self.results["runs"])
+        slowest_first = sorted(self.results["runs"], key=lambda run: -run["episodes"][0]["total_ns"])
+        first, second = (run["remedies"] for run in slowest_first)
         self.assertTrue(first[0]["trial"])
         self.assertEqual([(remedy["id"], remedy["trial"]) for remedy in second], [("earlier-detection", None)])
 

@@ -73,7 +73,7 @@ class Results(unittest.TestCase):
 
     def test_a_report_of_one_file_says_what_the_run_said(self):
         done = self.wavetank(0, "report", self.shard("whole"))
-        self.assertRegex(done.stdout, rf"✓ {SCENARIO} +16 +0 ")
+        self.assertRegex(done.stdout, rf"^{SCENARIO}, seeds 1\.\.16: PASSED")
         self.assertIn("PASSED", done.stdout)
         with open(self.shard("whole"), encoding="utf-8") as file:
             self.assertEqual(self.wavetank(0, "report", self.shard("whole"), "--format", "json").stdout, file.read())
@@ -484,7 +484,11 @@ expect: {{recovery_time: {{max: 1s}}}}
         self.assertRegex(" ".join(sentences), r"about [\d.]+ \w+ a year")
         self.assertIn("The worst recovery (scenario `restarts`)", " ".join(sentences))
         self.assertTrue(self.terminal.count("\nFAILED\n") == 1 and self.results["verdict"] == "failed", self.terminal)
-        for name, text in (("html", self.read("html")), ("step.md", self.read("step.md")), ("terminal", self.terminal)):
+        with tempfile.NamedTemporaryFile("w", suffix=".json") as stored:
+            json.dump(self.results, stored)
+            stored.flush()
+            verbose = self.run_wavetank("report", stored.name, "--verbose").stdout
+        for name, text in (("html", self.read("html")), ("step.md", self.read("step.md")), ("terminal", verbose)):
             text = " ".join(text.split())
             # The terminal has the first one and the key figures in a table.
             tabled = (sentences[0], "The worst recovery", "The longest output gap", "The worst end-to-end latency")

@@ -189,7 +189,7 @@ class Catalogue(InFolder):
 
     def test_failures_recorded_under_a_released_path_are_rerun(self):
         short = ["--set", "workload.duration=3s", "--set", "faults=[]", "--set", "expect.results=0"]
-        recorded = json.dumps(self.results("smoke", *short, code=1)).replace("/barrier/basics/", "/")
+        recorded = json.dumps(self.results("smoke", "--seed", "1", *short, code=1)).replace("/barrier/basics/", "/")
         self.assertEqual(len(self.results("--failed", self.write("old.json", recorded), code=1)["runs"]), 1)
 
     def test_list_shows_examples_by_topic_within_the_width(self):

@@ -96,8 +96,7 @@ TEST(KeyFigures, the_objective_is_met_missed_or_not_proven) {
   EXPECT_EQ(objective_of(suite), "The job exceeds its limit on recovery time by 63.0 s.");
   scenario.recovery_limit = 8_min;
   scenario.recovery.censored = 1;
-  EXPECT_EQ(objective_of(suite), "The job exceeds its limit on recovery time.")
-      << "an unfinished one meets no limit";
+  EXPECT_EQ(objective_of(suite), "The job exceeds its limit on recovery time.") << "an unfinished one meets no limit";
 }
 
 TEST(KeyFigures, counts_are_those_of_the_worst_seed_and_no_sums) {

@@ -145,7 +145,7 @@ WeightChoice choose_weight(const scenarios::Scenario& scenario, const OperatorPr
     return work.each_second.seconds(rules) * input + work.history.seconds(rules);
   };
   while (added_seconds(choice.weight) > kOperatorBudgetSeconds) {
-    const WeightChoice next = limit.nearest(choice.weight + 1.0);
+    WeightChoice next = limit.nearest(choice.weight + 1.0);
     if (next.weight == choice.weight) return next;
     if (added_seconds(next.weight) > kUsefulStep * added_seconds(choice.weight)) break;
     choice = next;
