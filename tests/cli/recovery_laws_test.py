@@ -113,7 +113,15 @@ class Laws:
         if self.job.at % 1 == 0:
             return self.differs(first_recovery)
         pair = recovery(self.short), first_recovery(1)
-        return None if same(*pair) else pair
+        if same(*pair):
+            return None
+
+        def resumed(result: Result) -> list[str]:
+            return [line for line in result["timeline"] if "job.running" in line and float(line.split()[0]) < at - 1]
+
+        # That order can also decide a race in the restart. The job itself then resumes at another time.
+        raced = resumed(self.short) != resumed(simulate(self.job, at + 10, self.fault, *later))
+        return self.differs(first_recovery) if raced else pair
 
     def a_recovery_covers_the_lateness_from_the_first_effect(self) -> object:
         episodes = self.long["episodes"]
