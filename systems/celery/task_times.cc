@@ -33,7 +33,7 @@ Duration mean_of_times(const Distribution& times) {
 }
 
 /// Only the waits of the last tasks show a queue. An earlier task that waits for its redelivery holds up no other. With
-/// unequal tasks, the very last one may have found a free child by chance.
+/// unequal tasks, the very last one may have found a free child by accident.
 std::optional<faults::MissingInput> missing_tasks(const Config& config, const faults::TimedStep& starting) {
   const auto arrivals = static_cast<int64_t>(config.workload.tasks() - config.workload.backlog);
   if (starting.buckets.empty() || arrivals == 0) return std::nullopt;
