@@ -15,6 +15,7 @@ namespace wavetank::scenarios {
 /// The checks that only `wavetank test` fails on, as findings and `expect.accept` name them.
 inline constexpr std::string_view kNeedlessDuplicates = "needless-duplicates";
 inline constexpr std::string_view kReordering = "reordering";
+inline constexpr std::string_view kNeedlessReplay = "needless-replay";
 
 struct LogLine {
   Duration at;  ///< since the input began; negative during the start
@@ -67,13 +68,39 @@ struct DiagramStep {
   bool decisive = false;  ///< the step at which it went wrong
 };
 
-/// Why a real run failed, as far as its record shows it.
+/// Why a real run failed, or why one group of its results was damaged, as far as its record shows it.
 struct FailureCause {
   std::string pattern;  ///< "early-commit"; "unknown" if the record fits no known pattern
   std::string title;    ///< "The offset was committed before its result was safe"
   std::string story;    ///< what happened, in whole sentences
   std::string cure;     ///< the pattern's usual one
   std::vector<DiagramStep> steps = {};
+  uint64_t results = 0;                  ///< the damaged results that it explains; 0 for a stall
+  std::vector<std::string> checks = {};  ///< the violated checks that it explains
+  std::string node = {};                 ///< the process that had those results' input; "": not known
+  std::string moment = {};               ///< "at its SIGTERM"; "": not known
+  std::string first_error = {};          ///< that a program logged after the fault, with its name; "": none
+};
+
+/// One fact about an output on which the comparison with its reference relies.
+struct ContractTerm {
+  enum class Source : uint8_t {
+    kStated,   ///< by the scenario
+    kProven,   ///< by the input or by the fault-free runs
+    kDefault,  ///< as the manual documents it
+    kGuessed,  ///< no pass and no failure may rest on it
+  };
+  BOOST_DESCRIBE_NESTED_ENUM(Source, kStated, kProven, kDefault, kGuessed)
+  std::string output;
+  std::string key;    ///< of the output's section in a scenario: "guarantee", "identity", "sums"
+  std::string value;  ///< "at-least-once", or a column's name
+  Source source = Source::kGuessed;
+};
+
+/// A failure that the scenario accepts.
+struct KnownFailure {
+  std::string name;  ///< its key in `known_failures`
+  std::string reason;
 };
 
 /// A process of the application ended by itself.
@@ -92,14 +119,25 @@ struct SearchedFault {
     kPassed,
     kDoubtful,  ///< its run could not be judged, or failed in a way that no further run confirmed
     kFailed,
+    kKnown,  ///< it failed in a way that the scenario accepts
   };
-  BOOST_DESCRIBE_NESTED_ENUM(State, kNotTried, kNoEffect, kPassed, kDoubtful, kFailed)
+  BOOST_DESCRIBE_NESTED_ENUM(State, kNotTried, kNoEffect, kPassed, kDoubtful, kFailed, kKnown)
   std::string group;        ///< "lost requests and replies"
   std::string description;  ///< "the reply to a Produce is lost"
   State state = State::kNotTried;
   bool standard = true;     ///< false: a combination beyond the standard set
   std::string reason = {};  ///< for a state other than kPassed
   std::vector<ProcessExit> exits = {};
+  std::vector<KnownFailure> known = {};  ///< of kKnown
+  std::string target = {};               ///< with `kind`: its CoverageCell; "": it has none
+  std::string kind = {};
+};
+
+/// One kind of fault for one target, in the table from which a search makes its faults.
+struct CoverageCell {
+  std::string target;        ///< "worker", or "worker to db: write"
+  std::string kind;          ///< "kill"
+  std::string why_not = {};  ///< "": the search has faults for it
 };
 
 /// What `wavetank test` or `explore --real` has tried.
@@ -112,6 +150,10 @@ struct RealSearch {
   uint64_t orders = 0;                         ///< different sequences of three requests and replies that it has seen
   std::optional<Duration> standard_time = {};  ///< until the standard set was complete; none: it was not
   std::optional<Duration> found_after = {};    ///< until the first failure was confirmed
+  std::vector<KnownFailure> known_not_seen = {};  ///< every fault that would have shown it has passed
+  std::vector<ContractTerm> contract = {};
+  std::vector<CoverageCell> cells = {};
+  uint64_t whole_set = 0;  ///< with `--quick`: the size of the standard set; otherwise 0
 };
 
 struct RealRun {
@@ -132,6 +174,10 @@ struct RealRun {
   bool minimal_environment = false;             ///< the programs had fixed variables, user and paths
   std::vector<std::string> host = {};           ///< what the run took from its machine, each as "HASH KIND NAME"
   std::vector<std::string> unknown_calls = {};  ///< the system calls that virtual time answered with ENOSYS
+  std::vector<FailureCause> causes = {};        ///< one for each group of damaged results; `cause` is the first
+  std::vector<ContractTerm> contract = {};
+  std::vector<KnownFailure> known = {};  ///< not empty: together they explain the whole failure, so it does not count
+  std::vector<std::string> acceptance = {};  ///< the lines of a scenario that would accept this failure
 };
 
 BOOST_DESCRIBE_STRUCT(LogLine, (), (at, text))
@@ -140,14 +186,19 @@ BOOST_DESCRIBE_STRUCT(PredictedFigure, (), (name, measured, predicted, measured_
 BOOST_DESCRIBE_STRUCT(Prediction, (), (measured_verdict, predicted_verdict, reasons, figures))
 BOOST_DESCRIBE_STRUCT(ClientFact, (), (name, value))
 BOOST_DESCRIBE_STRUCT(DiagramStep, (), (at, kind, from, to, text, decisive))
-BOOST_DESCRIBE_STRUCT(FailureCause, (), (pattern, title, story, cure, steps))
+BOOST_DESCRIBE_STRUCT(FailureCause, (),
+                      (pattern, title, story, cure, steps, results, checks, node, moment, first_error))
+BOOST_DESCRIBE_STRUCT(ContractTerm, (), (output, key, value, source))
+BOOST_DESCRIBE_STRUCT(KnownFailure, (), (name, reason))
+BOOST_DESCRIBE_STRUCT(CoverageCell, (), (target, kind, why_not))
 BOOST_DESCRIBE_STRUCT(ProcessExit, (), (at, node, how, last_error))
-BOOST_DESCRIBE_STRUCT(SearchedFault, (), (group, description, state, standard, reason, exits))
+BOOST_DESCRIBE_STRUCT(SearchedFault, (), (group, description, state, standard, reason, exits, known, target, kind))
 BOOST_DESCRIBE_STRUCT(RealSearch, (),
-                      (scenario, faults, limits, runs, parallel_runs, orders, standard_time, found_after))
+                      (scenario, faults, limits, runs, parallel_runs, orders, standard_time, found_after,
+                       known_not_seen, contract, cells, whole_set))
 BOOST_DESCRIBE_STRUCT(RealRun, (),
                       (began_unix_ms, kafka_version, logs, prediction, record, clients, longest_stall, parallel_runs,
                        cause, exits, repeats, failed_repeats, deterministic, exact, minimal_environment, host,
-                       unknown_calls))
+                       unknown_calls, causes, contract, known, acceptance))
 
 }  // namespace wavetank::scenarios

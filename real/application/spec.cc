@@ -151,6 +151,15 @@ const OptionTable& output_options() {
               "unless `updates` is true."),
        option("updates", &O::updates,
               "Whether only the last value of each key counts. By default, the fault-free runs show that."),
+       option("counts", &O::counts, "Fields that count input records. A loss lowers them, and a replay raises them."),
+       option("sums", &O::sums, "Fields that add up numbers that are never negative. They are judged like `counts`."),
+       option("minimums", &O::minimums, "Fields that hold a minimum. No replay changes them."),
+       option("maximums", &O::maximums, "Fields that hold a maximum. No replay changes them."),
+       option("averages", &O::averages,
+              "Fields that a replay can move either way, such as a mean, a median or a balance. At-least-once allows "
+              "any value of them after a replay."),
+       option("exact", &O::exact,
+              "Other fields that no replay changes, such as a price that is computed from one record."),
        option("dead_letters", &O::dead_letters,
               "The topic takes records that the application gave up on. By default, its name and content show that."),
        option("database", &O::database, "Where a table is: a PostgreSQL URL, or a SQLite file below WAVETANK_SHARED."),
@@ -188,6 +197,20 @@ const OptionTable& service_options() {
   return table;
 }
 
+const OptionTable& known_failure_options() {
+  using K = KnownFailureSpec;
+  static const OptionTable table(
+      "a known failure",
+      {option("cause", &K::cause, "The cause that a report names, such as `late-end-txn`."),
+       option("check", &K::check, "In place of `cause`, if that is unknown: the check that may be violated."),
+       option("fault", &K::fault,
+              "With `cause`, the kind of fault under which it is accepted, such as `delay`. With `check`, one fault: "
+              "its description in a search, or its `id` in a plan.")
+           .must_be_given(),
+       option("reason", &K::reason, "Why the team accepts it. Reports print this.").must_be_given()});
+  return table;
+}
+
 const OptionTable& application_options() {
   using A = ApplicationSpec;
   static const OptionTable table(
@@ -204,6 +227,8 @@ const OptionTable& application_options() {
        scenarios::collection("services",
                              "Other servers that the application needs, by name. They start in this order."),
        scenarios::collection("outputs", "How the results are judged, by name. Topics that are not listed are found."),
+       scenarios::collection("known_failures",
+                             "Failures that the team accepts, by name. They are reported, and do not fail the test."),
        section("kafka", &A::kafka, brokers_options(), "The brokers."),
        option("clients", &A::clients,
               "What the requests showed of the Kafka clients, as NAME=VALUE. It sets nothing; a run reports a change."),

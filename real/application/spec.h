@@ -28,6 +28,7 @@ struct BrokersSpec {
   uint32_t brokers = 1;
   std::vector<std::string> addresses;
   std::vector<std::string> properties;
+  bool enabled = true;
 };
 
 struct InputSpec {
@@ -48,6 +49,7 @@ struct InputSpec {
   std::vector<std::string> command = {};
   Duration timeout = 10_s;
   bool preload = false;
+  Probability duplicate = {};  ///< the share of the records that is sent twice
   // These two are no keys. The reader copies them from the service that is a schema registry.
   std::string registry_schemas = {};
   bool built_in_registry = false;
@@ -74,6 +76,23 @@ struct OutputSpec {
   std::vector<std::string> command = {};  ///< prints all rows
   std::vector<std::string> env = {};
   std::string format = "auto";
+  // The roles of columns that the input does not prove.
+  std::vector<std::string> counts = {};
+  std::vector<std::string> sums = {};
+  std::vector<std::string> minimums = {};
+  std::vector<std::string> maximums = {};
+  std::vector<std::string> averages = {};
+  std::vector<std::string> exact = {};
+  std::vector<std::string> comments = {};  ///< no key: what a new scenario says below this output
+};
+
+/// A failure that the team accepts. It has either a `cause` or a `check`.
+struct KnownFailureSpec {
+  std::string name;
+  std::string cause = {};
+  std::string check = {};
+  std::string fault = {};  ///< with `cause`, a kind of fault; with `check`, the name of one fault
+  std::string reason = {};
 };
 
 struct ServiceSpec {
@@ -88,6 +107,7 @@ struct ServiceSpec {
   std::string reply = "{}";
   bool schema_registry = false;
   std::string schemas = {};  ///< a file; the reader resolves it against the scenario's folder
+  uint32_t count = 1;
 };
 
 struct ApplicationSpec {
@@ -99,6 +119,7 @@ struct ApplicationSpec {
   std::vector<InputSpec> inputs;
   std::vector<OutputSpec> outputs;
   std::vector<ServiceSpec> services;
+  std::vector<KnownFailureSpec> known_failures;
   std::vector<std::string> clients;  ///< NAME=VALUE
   bool backlog = false;
   std::string directory;  ///< the reader resolves it against the scenario's folder
@@ -132,11 +153,12 @@ const SystemKind& application_kind();
 const ApplicationSpec* application_of(const scenarios::Scenario& scenario);
 ApplicationSpec* application_of(scenarios::Scenario& scenario);
 
-/// The tables of the keys; the first four are those of one item of a map.
+/// The tables of the keys; the first five are those of one item of a map.
 const OptionTable& program_options();
 const OptionTable& input_options();
 const OptionTable& output_options();
 const OptionTable& service_options();
+const OptionTable& known_failure_options();
 const OptionTable& application_options();
 const OptionTable& application_expect_options();
 

@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "env/check.h"
+#include "env/escape.h"
 #include "faults/kafka_errors.h"
 #include "real/application/sample.h"
 #include "real/application/schemas.h"
@@ -48,8 +49,11 @@ void write_items(const std::string& key, const OptionTable& table, const std::ve
                  scenarios::YamlWriter& writer) {
   const Item defaults{};
   writer.section(0, key, [&] {
-    for (const Item& item : items)
+    for (const Item& item : items) {
       writer.line(1, scenarios::yaml_text(item.name) + ": " + flow_map(table, &item, &defaults));
+      if constexpr (requires { item.comments; })
+        for (const std::string& comment : item.comments) writer.line(1, "# " + escape::terminal(comment));
+    }
   });
 }
 
@@ -141,6 +145,8 @@ class ApplicationSystem final : public System, public scenarios::SyntaxExtension
       return (entry.key == "inputs" && read_items(entry, input_options(), spec.inputs, reader)) ||
              (entry.key == "programs" && read_items(entry, program_options(), spec.programs, reader)) ||
              (entry.key == "outputs" && read_items(entry, output_options(), spec.outputs, reader)) ||
+             (entry.key == "known_failures" &&
+              read_items(entry, known_failure_options(), spec.known_failures, reader)) ||
              (entry.key == "services" && read_items(entry, service_options(), spec.services, reader));
     });
     spec.directory = (reading.folder() / spec.directory / ".").lexically_normal();
@@ -182,6 +188,8 @@ class ApplicationSystem final : public System, public scenarios::SyntaxExtension
       write_items(option.name, output_options(), written.outputs, writer);
     } else if (option.name == "services") {
       write_items(option.name, service_options(), written.services, writer);
+    } else if (option.name == "known_failures") {
+      write_items(option.name, known_failure_options(), spec.known_failures, writer);
     } else if (option.name == "directory") {
       if (const std::string path = writer.path_to(spec.directory);
           std::filesystem::path(path).lexically_normal() != ".")
@@ -197,7 +205,7 @@ class ApplicationSystem final : public System, public scenarios::SyntaxExtension
   }
   void extend_schema(const std::string& path, scenarios::MapSchema& map) const override {
     if (!path.empty()) return;
-    for (const char* key : {"programs", "inputs", "outputs", "services"})
+    for (const char* key : {"programs", "inputs", "outputs", "services", "known_failures"})
       map.value_of(key) = scenarios::schema::named(scenarios::table_schema(*item_options(key)));
   }
 
@@ -233,11 +241,11 @@ class ApplicationSystem final : public System, public scenarios::SyntaxExtension
 
  private:
   static const OptionTable* item_options(const std::string& key) {
-    return key == "inputs"     ? &input_options()
-           : key == "programs" ? &program_options()
-           : key == "outputs"  ? &output_options()
-           : key == "services" ? &service_options()
-                               : nullptr;
+    if (key == "inputs") return &input_options();
+    if (key == "programs") return &program_options();
+    if (key == "outputs") return &output_options();
+    if (key == "services") return &service_options();
+    return key == "known_failures" ? &known_failure_options() : nullptr;
   }
 };
 

@@ -77,6 +77,7 @@ struct Exchange {
   std::vector<PartitionEntry> forgotten;                  ///< that leave a fetch session
   std::optional<std::vector<PartitionEntry>> assignment;  ///< that a reply gives to a consumer
   std::vector<scenarios::ClientFact> fields;              ///< the other scalars, by Kafka's names: "Acks"
+  std::vector<uint32_t> inputs = {};  ///< of a service's message: the indices into Record::input whose ids it contains
 
   /// "" if the message does not have it.
   std::string field(std::string_view name) const;
@@ -241,6 +242,19 @@ struct TopicSchema {
   std::string text;
 };
 
+/// What a further run showed that the verdict on this one depends on.
+struct ControlRun {
+  enum class Kind : uint8_t {
+    kBurst,      ///< without a fault, half of the input came at once
+    kSlowInput,  ///< without a fault, the input was as slow as in this run
+    kReplay,     ///< the same plan and seed in virtual time; it passes if it repeats this run exactly
+  };
+  BOOST_DESCRIBE_NESTED_ENUM(Kind, kBurst, kSlowInput, kReplay)
+  Kind kind = Kind::kBurst;
+  bool passed = false;
+  std::string note = {};  ///< of a replay that differed: how
+};
+
 /// What the run was. The file has it on its first line.
 struct RecordHeader {
   std::string scenario;  ///< as a scenario file, without the values of environment variables
@@ -261,6 +275,8 @@ struct RecordHeader {
   Duration checkpoint_interval = {};                ///< of its job
   std::vector<std::string> replaced_settings = {};  ///< of that job's configuration
   std::vector<UnknownCall> unknown_calls = {};
+  std::vector<ControlRun> controls = {};
+  std::vector<scenarios::ClientFact> flink_facts = {};  ///< the versions of the job's connectors
 };
 
 struct TimeSpan {
@@ -309,7 +325,7 @@ BOOST_DESCRIBE_STRUCT(PartitionEntry, (),
 BOOST_DESCRIBE_STRUCT(Exchange, (),
                       (at, client, server, connection, api, version, correlation, reply, treatment, delay, decoded,
                        client_id, group, member, transaction, epoch, producer_id, producer_epoch, error, partitions,
-                       forgotten, assignment, fields))
+                       forgotten, assignment, fields, inputs))
 BOOST_DESCRIBE_STRUCT(ProcessEvent, (), (at, node, kind, text))
 BOOST_DESCRIBE_STRUCT(DiskEvent, (), (at, node, kind, file, since, bytes, error, undone))
 BOOST_DESCRIBE_STRUCT(UnknownCall, (), (at, program, name, usual))
@@ -329,10 +345,11 @@ BOOST_DESCRIBE_STRUCT(Survey, (),
 BOOST_DESCRIBE_STRUCT(Ending, (), (input_ended, healed, caught_up, ended, survey))
 BOOST_DESCRIBE_STRUCT(StrictOutputs, (), (ordered, without_duplicates))
 BOOST_DESCRIBE_STRUCT(TopicSchema, (), (topic, text))
+BOOST_DESCRIBE_STRUCT(ControlRun, (), (kind, passed, note))
 BOOST_DESCRIBE_STRUCT(RecordHeader, (),
                       (scenario, path, seed, kafka_version, began_unix_ms, query, nodes, inputs, parallel_runs,
                        longest_stall, strict, schemas, digest, preloaded, flink_version, checkpoint_interval,
-                       replaced_settings, unknown_calls))
+                       replaced_settings, unknown_calls, controls, flink_facts))
 BOOST_DESCRIBE_STRUCT(TimeSpan, (), (from, to))
 BOOST_DESCRIBE_STRUCT(FaultOutcome, (), (ledger, disrupted, lanes))
 BOOST_DESCRIBE_STRUCT(Record, (), (header, input, streams, events, exchanges, faults, ending, logs, hops, disks))
