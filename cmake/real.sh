@@ -170,13 +170,15 @@ real_flink() {
   python3 -B tests/real/flink_jobs.py build/release/wavetank "$@"
 }
 
-# One run on a real Kafka. It covers what the stand-in of `./dev test` replaces: the sandbox, the sockets and the clients.
+# Two scenarios on a real Kafka. They cover what the stand-in of `./dev test` replaces: the sandbox, the sockets and the clients.
 real_short() {
   # shellcheck disable=SC2154 # ./dev sets packages
   need "${packages[@]}" && with_kafka && with_python_clients || return
   compile release "wavetank" wavetank || return 1
   step "a kill, on a real Kafka" python3 -B tests/real/kafka_test.py build/release/wavetank \
-    KafkaTest.test_a_kill_within_a_transaction_loses_and_duplicates_nothing
+    KafkaTest.test_a_kill_within_a_transaction_loses_and_duplicates_nothing || return 1
+  step "the README's failure and its replay, in virtual time" python3 -B tests/real/kafka_test.py build/release/wavetank \
+    KafkaTest.test_the_failure_of_the_readme_is_exact_and_replays
 }
 
 real_power() {

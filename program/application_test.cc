@@ -49,11 +49,7 @@ class ApplicationTest {
     runs_.keep_brokers(searches());
     scenarios::SuiteResult suite;
     Result<bool> learnt = run_and_learn(suite, remark);
-    if (is_flink() && adopt_settings_of_code(suite)) learnt = run_and_learn(suite, remark);
-    if (learnt && abandon_reordering()) learnt = run_and_learn(suite, remark);
-    // A very short input shows too little of the application's capacity, so it may be extended a second time.
-    for (int extensions = 0; extensions < 2 && learnt.value_or(false) && extend_input(); ++extensions)
-      learnt = run_and_learn(suite, remark);
+    while (learnt && adjust(suite, *learnt)) learnt = run_and_learn(suite, remark);
     if (!learnt) return tl::unexpected(learnt.error());
     if (!*learnt) return suite;
     tell_findings(suite.runs.front());
@@ -116,6 +112,14 @@ class ApplicationTest {
     return real::find_flink(spec()->flink.version).and_then([&](const real::FlinkInstallation& flink) {
       return real::prepare_flink(flink, options);
     });
+  }
+
+  /// Changes the scenario if the runs without faults have shown a reason to repeat them; otherwise returns false.
+  bool adjust(const scenarios::SuiteResult& suite, bool learnt) {
+    if (is_flink() && !adopted_settings_ && adopt_settings_of_code(suite)) return adopted_settings_ = true;
+    if (second_input_ == InputVariant::kReordered && abandon_reordering()) return true;
+    // A very short input shows too little of the application's capacity, so it may be extended a second time.
+    return learnt && extensions_++ < 2 && extend_input();
   }
 
   /// False unless the runs have ended because the job's code overrides its configuration.
@@ -269,6 +273,8 @@ class ApplicationTest {
   RealRuns& runs_;
   real::FaultFreeRecords records_;
   InputVariant second_input_ = InputVariant::kReordered;
+  bool adopted_settings_ = false;
+  int extensions_ = 0;
 };
 
 /// The recorded seed comes first. After a change of the program, that seed is another run, and its pass proves little.

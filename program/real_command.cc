@@ -20,6 +20,7 @@
 #include "program/application_test.h"
 #include "program/commands.h"
 #include "program/real_runs.h"
+#include "real/application/known_failures.h"
 #include "real/job/experiment.h"
 #include "real/job/prediction.h"
 #include "real/judge/judge.h"
@@ -144,6 +145,7 @@ Result<scenarios::SuiteResult> judge_stored(const std::string& path, const real:
   const real::ApplicationRun stored;
   scenarios::SuiteResult suite{this_build(), to_iso8601(record.header.began_unix_ms / 1000 * 1'000'000'000)};
   scenarios::RunResult& run = suite.runs.emplace_back(real::judge(*experiment_of(*read.scenario, stored), record));
+  real::accept_known_failures(*read.scenario, run);
   run.command = "wavetank report " + escape::shell(path);
   if (run.real) run.real->record = path;
   suite.scenarios.push_back(scenarios::judge(asked_of_real(*read.scenario), {&run}, true));

@@ -25,6 +25,7 @@
 #include "env/text.h"
 #include "io/output_file.h"
 #include "io/programs.h"
+#include "real/application/known_failures.h"
 #include "real/host/prerequisites.h"
 #include "real/job/experiment.h"
 #include "real/job/prediction.h"
@@ -35,8 +36,8 @@
 #include "real/run/kept_brokers.h"
 #include "real/run/preparation.h"
 #include "real/run/virtual_time.h"
+#include "real/search/control_runs.h"
 #include "real/search/exact_seed.h"
-#include "real/search/processing_time.h"
 #include "real/search/progress_file.h"
 #include "reports/baseline.h"
 #include "reports/ink.h"
@@ -250,20 +251,22 @@ scenarios::RunResult RealRuns::run_one(const scenarios::Scenario& scenario, uint
   scenarios::RunResult& result = outcome.result;
   // The failure of an exact reproducer has had this check.
   if (batch.origin.empty() && scenario.reproduces.mode.empty())
-    real::doubt_processing_time(scenario,
-                                {.experiment_of = [&](const auto& each) { return experiment_of(each, own); },
-                                 .tell = options.progress,
-                                 .options = options},
-                                result);
+    real::control_processing_time(scenario,
+                                  {.experiment_of = [&](const auto& each) { return experiment_of(each, own); },
+                                   .tell = options.progress,
+                                   .options = options},
+                                  outcome);
+  real::accept_known_failures(scenario, result);
   const bool replays = request_.command == Command::kReplay;
   const bool has_failed = batch.origin.empty() && !replays && scenarios::is_failure(result, scenario.expect.violated);
   const bool needs_reproducer = has_failed && scenario.reproduces.mode.empty() && !request_.failures.empty();
   if (options.keep_steps ||
       (has_failed && !(needs_reproducer && real::adopt_minimal_run(*experiment, options, result, outcome.record))))
-    real::check_exactness(*experiment, options, outcome.trace, result);
+    real::check_exactness(*experiment, options, outcome.trace, result, outcome.record);
   // A second replay catches more of the rare differences, and costs far less than a second test.
   if (request_.check_determinism > Probability::never() && result.real && result.real->exact)
-    real::check_exactness(*experiment, options, outcome.trace, result);
+    real::check_exactness(*experiment, options, outcome.trace, result, outcome.record);
+  if (has_failed || options.keep_steps) real::accept_known_failures(scenario, result);  // it was judged again
   if (const scenarios::Reproduction& kept = scenario.reproduces;
       outcome.record && options.deterministic && !kept.mode.empty() && kept.seed == seed) {
     const std::string text = relation_to(kept, *experiment, options, outcome.trace);

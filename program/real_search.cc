@@ -15,6 +15,7 @@
 #include "real/search/exact_seed.h"
 #include "real/search/progress_file.h"
 #include "real/search/search.h"
+#include "real/search/trial_verdict.h"
 #include "scenarios/suite/real_search.h"
 #include "scenarios/suite/verdict.h"
 #include "scenarios/text/reader.h"
@@ -40,6 +41,15 @@ real::SearchSettings search_settings(const Request& request, const RealRuns& run
           .longest_outage = runs.longest_outage(),
           .outage_budget = runs.outage_budget(),
           .reserve = request.real.budget.empty() ? std::max(runs.budget() - 600_s, 0_s) : 0_s};
+}
+
+void name_outlasted_limit(real::FoundFailure& failure) {
+  std::optional<scenarios::RealRun>& real = failure.run.real;
+  if (!real || !real->cause || failure.trial.limit.empty()) return;
+  real->cause->story += real->cause->pattern == "job-failed"
+                            ? " The setting that limits the outage is restart-strategy."
+                            : " " + failure.trial.limit;
+  if (!real->causes.empty()) real->causes.front() = *real->cause;
 }
 
 void keep_unconfirmed(const Request& request, const real::Record& record, scenarios::RealSearch& search) {
@@ -94,6 +104,8 @@ Result<scenarios::SuiteResult> run_search(const Request& request, real::SearchSu
     failure.scenario.text =
         scenarios::write_scenario(failure.scenario, std::filesystem::absolute(failure.scenario.path).parent_path());
     real::give_exact_seed(failure, search_settings(request, runs));
+    real::accept_known_failures(failure.scenario, real::faults_of_trial(failure.trial), failure.run);
+    name_outlasted_limit(failure);
     runs.keep_failure(failure.scenario, failure.run, origin, failure.record ? &*failure.record : nullptr);
     suite.scenarios.push_back(scenarios::judge(asked_of_real(failure.scenario), {&failure.run}, true));
     suite.runs.push_back(std::move(failure.run));

@@ -7,6 +7,7 @@
 #include <tuple>
 
 #include "env/escape.h"
+#include "reports/contract_text.h"
 #include "reports/drops.h"
 #include "reports/ink.h"
 #include "reports/remedy_text.h"
@@ -115,6 +116,7 @@ Opening opening_of_usual_failures(const SuiteResult& suite, const ScenarioResult
 Opening opening_of_real_search(const SuiteResult& suite) {
   Opening opening;
   for (const scenarios::RealSearch& search : suite.real_searches) opening.sentences.push_back(search_sentence(search));
+  for (std::string& known : known_failure_sentences(suite)) opening.sentences.push_back(std::move(known));
   if (const RunResult* const run = explained_run(suite))
     opening.sentences.push_back(fmt::format("{}. {}", run->real->cause->title, run->real->cause->story));
   return opening;

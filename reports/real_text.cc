@@ -8,6 +8,7 @@
 #include "env/calendar.h"
 #include "env/counted.h"
 #include "env/escape.h"
+#include "reports/contract_text.h"
 #include "reports/words.h"
 
 namespace wavetank::reports {
@@ -54,6 +55,7 @@ std::vector<std::pair<std::string, std::string>> real_run_facts(const scenarios:
       {"Clients", fmt::to_string(fmt::join(clients, "; "))},
       {"Replay", run.exact ? "exact: a second run with this seed had the same digest" : ""},
       {"Record", run.record}};
+  for (std::string& line : contract_lines(run.contract)) facts.emplace(facts.end() - 2, "Contract", std::move(line));
   std::erase_if(facts, [](const auto& fact) { return fact.second.empty(); });
   return facts;
 }

@@ -16,7 +16,8 @@ std::string real_run_note(std::span<const scenarios::RunResult> runs);
 
 bool has_real_runs(const scenarios::SuiteResult& suite);
 
-/// Labels with their texts: Kafka's version, the time of day at time 0, the clients, and the record.
+/// Labels with their texts: Kafka's version, the time of day at time 0, the clients, each output's contract, and the
+/// record.
 std::vector<std::pair<std::string, std::string>> real_run_facts(const scenarios::RealRun& run);
 
 /// The verdict and each figure as measured and as predicted, and their difference. No rows without a prediction.

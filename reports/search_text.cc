@@ -8,6 +8,7 @@
 #include <map>
 
 #include "env/escape.h"
+#include "reports/contract_text.h"
 #include "reports/ink.h"
 #include "reports/verdict.h"
 #include "reports/words.h"
@@ -121,13 +122,17 @@ std::string search_sentence(const scenarios::RealSearch& search) {
 }
 
 Details::Table search_table(const scenarios::RealSearch& search) {
-  constexpr SearchState kColumns[] = {SearchState::kPassed, SearchState::kFailed, SearchState::kDoubtful,
-                                      SearchState::kNoEffect, SearchState::kNotTried};
+  std::vector columns{SearchState::kPassed, SearchState::kFailed, SearchState::kDoubtful, SearchState::kNoEffect,
+                      SearchState::kNotTried};
   Details::Table table{"Faults tried", {"faults", "passed", "failed", "in doubt", "no effect", "not tried"}};
+  if (std::ranges::count(search.faults, SearchState::kKnown, &SearchedFault::state) != 0) {
+    columns.push_back(SearchState::kKnown);
+    table.columns.emplace_back("known");
+  }
   for (const SearchedFault& first : search.faults) {
     if (std::ranges::any_of(table.rows, [&](const auto& row) { return row.front() == first.group; })) continue;
     std::vector<std::string>& row = table.rows.emplace_back(1, first.group);
-    for (const SearchState state : kColumns) {
+    for (const SearchState state : columns) {
       const auto count = std::ranges::count_if(
           search.faults, [&](const SearchedFault& each) { return each.group == first.group && each.state == state; });
       row.push_back(count == 0 ? "-" : std::to_string(count));
@@ -163,7 +168,8 @@ std::vector<std::string> exit_sentences(const scenarios::RealSearch& search) {
 }
 
 std::string state_text(const SearchedFault& fault) {
-  constexpr std::array<std::string_view, 5> kWords{"not tried", "no effect", "passed", "in doubt", "failed"};
+  constexpr std::array<std::string_view, 6> kWords{"not tried", "no effect", "passed",
+                                                   "in doubt",  "failed",    "known failure"};
   const std::string word(kWords.at(static_cast<size_t>(fault.state)));
   return fault.reason.empty() ? word : fmt::format("{} ({})", word, fault.reason);
 }
@@ -173,6 +179,13 @@ std::string render_searches(const Contents& contents, const TerminalOptions& opt
   const Ink ink(options.color);
   std::string text;
   for (const scenarios::RealSearch& search : suite.real_searches) text += "\n" + search_text(search, options);
+  std::vector<std::string> lines;
+  if (!suite.runs.empty() && suite.runs.front().real)
+    for (const std::string& line : contract_lines(suite.runs.front().real->contract))
+      lines.push_back("Contract of " + line);
+  for (std::string& known : known_failure_sentences(suite)) lines.push_back(std::move(known));
+  if (!lines.empty()) text += "\n";
+  for (const std::string& line : lines) text += wrapped(escape::terminal(line) + "\n", options.width());
   for (const scenarios::RunResult& run : suite.runs)
     if (failing(suite, run)) text += "\n" + render_failure(run, suite.settings, options);
   text += changes_text(contents, options) + "\n" + wrapped(options.remark, options.width());

@@ -8,6 +8,7 @@
 #include "env/escape.h"
 #include "reports/answer.h"
 #include "reports/comparison_table.h"
+#include "reports/contract_text.h"
 #include "reports/drops.h"
 #include "reports/exploration_text.h"
 #include "reports/failure_groups.h"
@@ -310,6 +311,8 @@ std::string render_suite(const Contents& contents, const TerminalOptions& option
   for (const RunResult& run : suite.runs)
     if (const std::string prediction = prediction_text(run); !prediction.empty())
       text += fmt::format("\n{}, seed {}\n{}", escape::terminal(run.scenario), run.seed, prediction);
+  for (const std::string& known : known_failure_sentences(suite))
+    text += wrapped(escape::terminal(known) + "\n", options.width());
   if (has_real_runs(suite)) text += wrapped(fmt::format("\n{}\n", real_run_note(suite.runs)), options.width());
   if (suite.exploration) {
     text += "\n" + ink.strong("Exploration") + "\n";

@@ -10,6 +10,7 @@
 #include "reports/caveats.h"
 #include "reports/changes.h"
 #include "reports/consumer_text.h"
+#include "reports/contract_text.h"
 #include "reports/copies_table.h"
 #include "reports/drops.h"
 #include "reports/gate_answer.h"
@@ -54,7 +55,13 @@ std::string labelled_block(std::string_view label, const std::vector<std::string
 }
 
 std::string reproduce_lines(const RunResult& run, const std::vector<std::string>& settings, size_t depth) {
-  return labelled("Reproduce:", reproduce_command(run, settings), depth) +
+  std::string acceptance;
+  if (run.real && !run.real->acceptance.empty()) {
+    acceptance = fmt::format("{:{}}{}\n", "", depth, kHowToAccept);
+    for (const std::string& line : run.real->acceptance)
+      acceptance += fmt::format("{:{}}{}\n", "", depth + 2, escape::terminal(line));
+  }
+  return acceptance + labelled("Reproduce:", reproduce_command(run, settings), depth) +
          (run.reproducer.empty() ? "" : labelled("Reproducer:", escape::terminal(run.reproducer), depth));
 }
 
@@ -125,6 +132,7 @@ class RunReport {
     const SuiteVerdict verdict = verdict_of(contents_);
     std::string text = ink_.toned(verdict.tone, verdict.in_capitals());
     if (fails_ || run_.outcome == Outcome::kHeld) return text;
+    if (run_.real && !run_.real->known.empty()) return text;
     return text + " (the scenario expects the violation)";
   }
 
@@ -209,6 +217,7 @@ class RunReport {
       text += ink_.doubt(escape::terminal(drops_advice(contents_.suite, run_))) + "\n";
     if (const std::string advice = stall_advice(worst_first(contents_.suite)); !fails_ && !advice.empty())
       text += ink_.doubt(advice) + "\n";
+    for (const std::string& known : known_failure_sentences(contents_.suite)) text += escape::terminal(known) + "\n";
     for (const std::string& change : changes_of(contents_)) text += escape::terminal(change) + "\n";
     if (scenario_ != nullptr)
       for (const std::string& reason : scenario_->reasons)

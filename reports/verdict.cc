@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "reports/contract_text.h"
 #include "reports/drops.h"
 #include "reports/gate.h"
 #include "reports/objective.h"
@@ -57,6 +58,8 @@ SuiteVerdict verdict_of(const Contents& contents) {
     return {"Worse than before", "bad", codes::kDifferent};
   if (verdict.exit_code != codes::kHeld) return verdict;
   if (contents.comparison != nullptr && is_inconclusive(*contents.comparison)) return verdict_for(codes::kInconclusive);
+  verdict.but = known_failures_remark(contents.suite);
+  if (!verdict.but.empty()) return verdict;
   if (const scenarios::RunResult* dropped = most_dropped(contents.suite)) {
     verdict.tone = "doubt";
     verdict.but = "but " + drops_text(contents.suite, *dropped);

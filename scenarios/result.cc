@@ -20,6 +20,7 @@ std::vector<std::string> violated_by(const RunResult& run, const std::vector<std
 bool is_failure(const RunResult& run, const std::vector<std::string>& expected_violations) {
   if (run.outcome == Outcome::kHeld) return false;
   if (has_no_result(run.outcome) || run.outcome == Outcome::kNondeterministic) return true;
+  if (run.real && !run.real->known.empty()) return false;
   // An outcome that no finding accounts for was not expected either.
   return !violated_by(run, expected_violations).empty() || violated_by(run).empty();
 }

@@ -26,8 +26,20 @@ jobs:
           key: ci-${{ github.sha }}
           restore-keys: ci-
       - run: .ci/run
-  full:
+  stages:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-latest
+    outputs: {names: "${{ steps.list.outputs.names }}"}
+    steps:
+      - uses: actions/checkout@v4
+      - id: list
+        run: echo "names=$(./dev ci --list | jq --raw-input . | jq --slurp --compact-output .)" >>"$GITHUB_OUTPUT"
+  # One job for each stage, because together they need more than the six hours that a job may take.
+  full:
+    needs: stages
+    strategy:
+      fail-fast: false
+      matrix: {stage: "${{ fromJSON(needs.stages.outputs.names) }}"}
     runs-on: ubuntu-latest
     container: {image: "debian:12", options: --privileged}  # bare Debian systems are created inside
     timeout-minutes: 360
@@ -35,4 +47,4 @@ jobs:
       - run: apt-get update && apt-get install --yes --no-install-recommends git ca-certificates
       - uses: actions/checkout@v4
       - run: git config --global --add safe.directory "$PWD"
-      - run: ./dev ci --full </dev/null
+      - run: ./dev ci --full ${{ matrix.stage }} </dev/null

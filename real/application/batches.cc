@@ -42,20 +42,38 @@ std::vector<Fields> sorted_results(const Batching& batching, const std::vector<F
   return results;
 }
 
-/// A batch's size, its number, or a key that repeats a field of one item.
-bool is_batch_label(const std::string& name, const std::vector<OpenedBatch>& batches, const InputIndex& input) {
-  const auto is_copied = [&](const std::string& text) { return !input.records_with(name, text).empty(); };
-  return std::ranges::all_of(batches, [&](const OpenedBatch& batch) {
-    const auto field = batch.envelope.find(name);
-    if (field == batch.envelope.end()) return false;
-    const std::string& text = field->second.text;
-    const auto has_it = [&](const auto& item) {
-      return std::ranges::any_of(item.second, [&](const auto& own) { return own.second.text == text; });
-    };
-    if (name == kKeyField) return std::ranges::any_of(batch.items, has_it);
-    return (has_word(name, "batch seq sequence chunk flush") && !is_copied(text)) ||
-           (text == std::to_string(batch.items.size()) && has_word(name, "count size length len n num total"));
-  });
+/// By batch; "" where one lacks the field.
+std::vector<std::string> envelope_texts(const std::string& name, const std::vector<OpenedBatch>& batches) {
+  std::vector<std::string> texts;
+  texts.reserve(batches.size());
+  for (const OpenedBatch& batch : batches)
+    texts.push_back(batch.envelope.contains(name) ? batch.envelope.at(name).text : "");
+  return texts;
+}
+
+bool is_batch_size(const std::string& name, const std::vector<OpenedBatch>& batches) {
+  return std::ranges::equal(envelope_texts(name, batches), batches, {}, {},
+                            [](const OpenedBatch& batch) { return std::to_string(batch.items.size()); });
+}
+
+bool repeats_an_item(const std::string& name, const std::vector<OpenedBatch>& batches) {
+  return std::ranges::equal(
+      envelope_texts(name, batches), batches, [](const std::string& text, const OpenedBatch& batch) {
+        return std::ranges::any_of(batch.items, [&](const auto& item) {
+          return std::ranges::any_of(item.second, [&](const auto& own) { return own.second.text == text; });
+        });
+      });
+}
+
+/// Each process numbers its batches without gaps, and may put a text before the number.
+bool numbers_batches(const std::string& name, const std::vector<OpenedBatch>& batches, const InputIndex& input) {
+  std::set<long double> numbers;
+  for (const std::string& text : envelope_texts(name, batches)) {
+    const std::optional<long double> number = number_in(text.substr(text.find_last_not_of("0123456789") + 1));
+    if (!number || !input.records_with(name, text).empty()) return false;
+    numbers.insert(*number);
+  }
+  return numbers.size() > 1 && *numbers.rbegin() - *numbers.begin() + 1 == static_cast<long double>(numbers.size());
 }
 
 /// For a list whose grouping is equal in both runs, as it is when the input comes slowly.
@@ -65,7 +83,9 @@ bool looks_like_batches(const Batching& batching, const std::vector<OpenedBatch>
   std::set<size_t> sizes;
   size_t count = 0;
   for (OpenedBatch batch : batches) {
-    std::erase_if(batch.envelope, [&](const auto& field) { return batching.labels.contains(field.first); });
+    std::erase_if(batch.envelope, [&](const auto& field) {
+      return batching.labels.contains(field.first) || batching.sizes.contains(field.first);
+    });
     envelopes.insert(batch.envelope);
     sizes.insert(batch.items.size());
     count += batch.items.size();
@@ -101,6 +121,12 @@ std::vector<Fields> Batching::split(Fields record) const {
     return results;
   for (const std::string& label : labels) record.erase(label);
   OpenedBatch batch = open_batch(std::move(record), *list);
+  // A constant can equal the size by accident, so it is dropped too. Any other value stays, and is a difference.
+  std::erase_if(batch.envelope, [&](const auto& field) {
+    const auto size = sizes.find(field.first);
+    return size != sizes.end() &&
+           (field.second.text == std::to_string(batch.items.size()) || field.second.text == size->second);
+  });
   for (auto& [index, item] : batch.items)
     results.emplace_back(std::move(item)).insert(batch.envelope.begin(), batch.envelope.end());
   if (results.empty()) results.push_back(std::move(batch.envelope));
@@ -131,11 +157,21 @@ Batching learn_batching(const std::vector<Fields>& first, const std::vector<Fiel
       if (OpenedBatch batch = open_batch(record, list); !batch.items.empty()) batches.push_back(std::move(batch));
     Batching batching{list};
     if (batches.empty()) continue;
-    for (const auto& [name, value] : batches.front().envelope)
-      if (!is_stated(name) && is_batch_label(name, batches, input)) batching.labels.insert(name);
-    if (same_grouping ? looks_like_batches(batching, batches, input)
-                      : runs_agree(batching) || (list.empty() && !batches.front().envelope.contains(kKeyField)))
-      return batching;
+    std::set<std::string> numbering;
+    for (const auto& [name, value] : batches.front().envelope) {
+      if (is_stated(name)) continue;
+      const bool constant = std::ranges::count(envelope_texts(name, batches), value.text) == std::ssize(batches);
+      if (name != kKeyField && is_batch_size(name, batches))
+        batching.sizes[name] = constant ? value.text : "";
+      else if (name == kKeyField ? repeats_an_item(name, batches) : numbers_batches(name, batches, input))
+        (name == kKeyField ? batching.labels : numbering).insert(name);
+    }
+    Batching unnumbered = batching;
+    unnumbered.labels.merge(numbering);
+    // While both runs have the same numbers, nothing shows that those may change, so they are compared.
+    if (same_grouping && looks_like_batches(unnumbered, batches, input)) return batching;
+    const bool is_bare_list = list.empty() && !batches.front().envelope.contains(kKeyField);
+    if (!same_grouping && (runs_agree(unnumbered) || is_bare_list)) return unnumbered;
   }
   // An application that sends single results may still send an array after a pause.
   const bool has_arrays = std::ranges::any_of(first, [](const Fields& record) {

@@ -45,8 +45,7 @@ std::string characters_at(const std::set<std::string_view>& texts, size_t positi
 
 }  // namespace
 
-ColumnMask::ColumnMask(const std::string& column, const ColumnValues& values, const InputIndex& input,
-                       const RecordHeader& header)
+ColumnMask::ColumnMask(const ColumnValues& values, const InputIndex& input, const RecordHeader& header)
     : began_ms_(header.began_unix_ms) {
   // The same node may do all the work in both runs, and another after a fault.
   const auto names_node = [&](const std::string& text) {
@@ -56,7 +55,7 @@ ColumnMask::ColumnMask(const std::string& column, const ColumnValues& values, co
   };
   if (std::ranges::all_of(values.first, names_node) && std::ranges::all_of(values.second, names_node))
     for (const RecordedNode& node : header.nodes) nodes_.push_back(node.name);
-  learn_times(column, tokens_of(values, true), input);
+  learn_times(tokens_of(values, true), input);
   if (values.first != values.second) learn_ids(values, input);
   if (values.first != values.second) learn_punctuated_id(values, input);
   partial_ = std::ranges::any_of(values.first, [&](const std::string& text) {
@@ -98,7 +97,7 @@ ColumnMask::Tokens ColumnMask::tokens_of(const ColumnValues& values, bool times)
   return tokens;
 }
 
-void ColumnMask::learn_times(const std::string& column, const Tokens& times, const InputIndex& input) {
+void ColumnMask::learn_times(const Tokens& times, const InputIndex& input) {
   // A date without a time of day, in another zone, can be this far from the run.
   constexpr int64_t kNear = 2 * kMillisPerDay;
   const auto copied = [&](const TextToken& time) { return input.mentions(time.text); };
@@ -117,18 +116,20 @@ void ColumnMask::learn_times(const std::string& column, const Tokens& times, con
     return time.ms > newest && time.ms <= began_ms_ + kOverlapMillis &&
            (times.shared.size() <= 2 || time.ms > began_ms_ - kUsualSearchMillis);
   };
-  const bool derived = newest && (names_window(column) || !std::ranges::all_of(times.shared, follows_input));
+  const bool may_be_clock = !newest || std::ranges::all_of(times.shared, follows_input);
   for (const TextToken& time : times.shared) {
     const auto neighbour = of_clock.lower_bound(time.ms - kOverlapMillis);
     const bool among_others = neighbour != of_clock.end() && *neighbour <= time.ms + kOverlapMillis;
     // Today's date or the current minute is equal in both runs, and differs in a later one. A compact time in the first
     // hour of a day is more likely a date and a counter.
-    const bool current = std::abs(time.ms - began_ms_) < kNear && !derived &&
+    const bool current = std::abs(time.ms - began_ms_) < kNear && may_be_clock &&
                          (time.kind != TextToken::Kind::kCompact || time.ms % kMillisPerDay >= 3'600'000);
-    if ((among_others || current) && !copied(time))
+    if ((among_others || (current && !newest)) && !copied(time)) {
       times_ = true;
-    else
-      kept_.emplace(time.text);
+      continue;
+    }
+    kept_.emplace(time.text);
+    may_follow_clock_ |= current && !copied(time);
   }
 }
 
@@ -246,13 +247,6 @@ std::string ColumnMask::reason() const {
   if (shortest_id_ > 0 || punctuated_.run > 0) parts.emplace_back("a generated id");
   if (!nodes_.empty()) parts.emplace_back("the name of a node");
   return fmt::to_string(fmt::join(parts, " and "));
-}
-
-bool names_window(const std::string& column) {
-  return has_word(column,
-                  "window win windowstart windowend wstart wend start end begin bucket period interval slot minute "
-                  "hour day week month") &&
-         !has_word(column, "count total sum n avg average mean min max per amount balance price value");
 }
 
 }  // namespace wavetank::real

@@ -23,13 +23,14 @@ struct ColumnValues {
 /// merely differs, because masking a count would hide lost state.
 class ColumnMask {
  public:
-  ColumnMask(const std::string& column, const ColumnValues& values, const InputIndex& input,
-             const RecordHeader& header);
+  ColumnMask(const ColumnValues& values, const InputIndex& input, const RecordHeader& header);
 
   std::string apply(const std::string& text) const;
   /// What is masked, such as "a timestamp"; "" if nothing is.
   std::string reason() const;
   bool has_times() const { return times_; }
+  /// Whether it keeps times that either the input or a coarse clock can have given to both runs.
+  bool may_follow_clock() const { return may_follow_clock_; }
   /// Whether some values have other text too.
   bool is_partial() const { return partial_; }
 
@@ -46,7 +47,7 @@ class ColumnMask {
   };
 
   Tokens tokens_of(const ColumnValues& values, bool times) const;
-  void learn_times(const std::string& column, const Tokens& times, const InputIndex& input);
+  void learn_times(const Tokens& times, const InputIndex& input);
   void learn_ids(const ColumnValues& values, const InputIndex& input);
   void learn_punctuated_id(const ColumnValues& values, const InputIndex& input);
   bool is_time(const TextToken& token) const;
@@ -56,6 +57,7 @@ class ColumnMask {
   int64_t began_ms_;
   std::set<std::string, std::less<>> kept_;
   bool times_ = false;
+  bool may_follow_clock_ = false;
   size_t shortest_id_ = 0;  // 0: there are no ids
   size_t longest_id_ = 0;
   bool numbered_ids_ = false;  // each process has one id, to which it appends a counter
@@ -63,8 +65,5 @@ class ColumnMask {
   std::vector<std::string> nodes_;
   bool partial_ = true;
 };
-
-/// Whether a column is called like a window or one of its bounds.
-bool names_window(const std::string& column);
 
 }  // namespace wavetank::real

@@ -9,7 +9,10 @@
 #include <array>
 #include <utility>
 
+#include "env/check.h"
 #include "env/escape.h"
+#include "real/application/deviation.h"
+#include "real/application/reference.h"
 
 namespace wavetank::real {
 namespace {
@@ -48,46 +51,48 @@ std::string shown_value(const FieldValue* value, const FieldValue* other) {
 
 class Comparer {
  public:
-  Comparer(const Reference& reference, const ComparedRuns& runs, const InputIndex& input)
-      : reference_(reference),
+  Comparer(const OutputContract& contract, const ComparedRuns& runs, const InputIndex& input)
+      : contract_(contract),
         runs_(runs),
         input_(input),
-        expected_(reference.rows_that_count(runs.without_faults)),
-        excess_(reference.rows_that_count(runs.own.rows)) {}
+        expected_(contract.rows_that_count(runs.without_faults)),
+        excess_(contract.rows_that_count(runs.own.rows)) {}
 
   OutputComparison run() {
     result_.expected = expected_.size();
     leave_out_numbering();
     missing_ = expected_;
     cancel_equal_rows(missing_, excess_);
-    if (!reference_.key.empty()) {
-      last_wanted_ = reference_.last_of_keys(runs_.without_faults);
-      last_found_ = reference_.last_of_keys(runs_.own.rows);
+    if (!contract_.key.empty()) {
+      last_wanted_ = contract_.last_of_keys(runs_.without_faults);
+      last_found_ = contract_.last_of_keys(runs_.own.rows);
     }
     take_copies();
-    const bool events = reference_.mode == Reference::Mode::kEvents;
-    if (events && reference_.only_grows) {
+    const bool events = contract_.mode == OutputContract::Mode::kEvents;
+    if (events && contract_.only_grows) {
       take_earlier_updates(missing_, "missing");
       take_earlier_updates(excess_, "additional");
     }
     const auto differ = [&](const Row& wanted, const Row& found) { add_difference(wanted, found); };
     pair_rows(
-        missing_, excess_, [&](const Row& row) { return std::optional(reference_.identity_of(row.fields)); }, differ);
+        missing_, excess_, [&](const Row& row) { return std::optional(contract_.identity_of(row.fields)); }, differ);
     if (!events)
       pair_rows(
-          missing_, excess_, [&](const Row& row) { return std::optional(reference_.key_of(row.fields)); }, differ);
+          missing_, excess_, [&](const Row& row) { return std::optional(contract_.key_of(row.fields)); }, differ);
     pair_rows(
-        missing_, excess_, [&](const Row& row) { return reference_.cause_of(row.fields, input_); }, differ);
+        missing_, excess_, [&](const Row& row) { return contract_.cause_of(row.fields, input_); }, differ);
     if (events) {
       take_earlier_updates(missing_, "missing");
       add_stale_copies();
     }
-    if (reference_.mode == Reference::Mode::kUpdates) take_undeleted();
-    if (reference_.mode == Reference::Mode::kOneForEach) add_earlier_results();
+    if (contract_.mode == OutputContract::Mode::kUpdates) take_undeleted();
+    if (contract_.mode == OutputContract::Mode::kOneForEach) add_earlier_results();
     add_missing();
     add_excess();
     add_regrouped();
     add_outweighed();
+    result_.copies = copies_.size();
+    CHECK(result_.lost_inputs.size() <= result_.lost.size(), "each lost result names at most one input record");
     return std::move(result_);
   }
 
@@ -108,9 +113,9 @@ class Comparer {
   /// Leaves out as few serial numbers and counters as it takes, so that any other damage still shows.
   void leave_out_numbering() {
     std::set<std::string>& fields = result_.numbering;
-    fields = reference_.counters;
-    for (const std::string& field : reference_.serials)
-      if (is_serial(field, excess_)) fields.insert(field);
+    fields = contract_.counters;
+    for (const std::string& field : contract_.serials)
+      if (has_distinct_integers(field, excess_)) fields.insert(field);
     if (fields.empty()) return;
     const size_t fewest = missing_without(fields).size();
     for (const std::string& field : std::set(fields)) {
@@ -127,10 +132,10 @@ class Comparer {
   }
 
   void add_regrouped() {
-    if (reference_.grouped_by.empty()) return;
+    if (contract_.grouped_by.empty()) return;
     const auto identities = [&](const std::set<Fields>& results) {
       std::set<Fields> all;
-      for (const Fields& fields : results) all.insert(reference_.identity_of(fields));
+      for (const Fields& fields : results) all.insert(contract_.identity_of(fields));
       return all;
     };
     std::set<std::set<Fields>> known;
@@ -145,9 +150,9 @@ class Comparer {
     std::map<Fields, std::map<std::string, size_t>> addends;
     std::map<Fields, long double> latest;
     for (const Row& row : rows) {
-      const auto field = row.fields.find(reference_.running_total);
+      const auto field = row.fields.find(contract_.running_total);
       if (!row.record->current || field == row.fields.end()) continue;
-      const Fields key = reference_.key_of(row.fields);
+      const Fields key = contract_.key_of(row.fields);
       const long double total = number_in(field->second.text).value_or(0);
       ++addends[key][fmt::format("{:.9g}", static_cast<double>(total - std::exchange(latest[key], total)))];
     }
@@ -156,12 +161,12 @@ class Comparer {
 
   /// A sum that is written for every input shows its addends. An unknown one means that updates were merged or undone.
   void add_outweighed() {
-    if (result_.higher.empty() || reference_.running_total.empty() || reference_.all.size() != input_.size()) return;
+    if (result_.higher.empty() || !contract_.shows_addends) return;
     auto wanted = addends_in(runs_.without_faults);
     auto found = addends_in(runs_.own.rows);
     for (const ResultDifference& each : result_.higher) {
-      const auto& right = wanted[reference_.key_of(each.fields)];
-      auto& own = found[reference_.key_of(each.fields)];
+      const auto& right = wanted[contract_.key_of(each.fields)];
+      auto& own = found[contract_.key_of(each.fields)];
       if (!std::ranges::all_of(own, [&](const auto& addend) { return right.contains(addend.first); })) continue;
       const auto skipped =
           std::ranges::find_if(right, [&](const auto& addend) { return own[addend.first] < addend.second; });
@@ -183,7 +188,7 @@ class Comparer {
   }
 
   const Row* last_in(const std::map<Fields, const Row*>& last, const Row& row) const {
-    const auto found = last.find(reference_.key_of(row.fields));
+    const auto found = last.find(contract_.key_of(row.fields));
     return found == last.end() ? nullptr : found->second;
   }
 
@@ -191,8 +196,8 @@ class Comparer {
   bool may_be_earlier_update(const Row& row) const {
     const Row* const last = last_in(last_wanted_, row);
     if (last == nullptr || last_in(last_found_, row) == nullptr || last->fields == row.fields) return false;
-    const std::optional<size_t> cause = reference_.cause_of(row.fields, input_);
-    return !cause || cause == reference_.cause_of(last->fields, input_);
+    const std::optional<size_t> cause = contract_.cause_of(row.fields, input_);
+    return !cause || cause == contract_.cause_of(last->fields, input_);
   }
 
   /// A cache may skip an update that is not the last.
@@ -236,7 +241,7 @@ class Comparer {
     std::map<Fields, const Row*> discarded;
     for (const Row& row : runs_.own.discarded) discarded.emplace(row.fields, &row);
     for (const Row& row : missing_) {
-      const std::optional<size_t> cause = reference_.cause_of(row.fields, input_);
+      const std::optional<size_t> cause = contract_.cause_of(row.fields, input_);
       const bool diverted = cause && runs_.diverted.contains(*cause);
       result_.untraced_loss |= !cause;
       if (cause && !diverted) result_.lost_inputs.push_back(*cause);
@@ -260,7 +265,7 @@ class Comparer {
       if (!row.record->current) continue;
       Fields fields = row.fields;
       for (const std::string& field : result_.numbering) fields.erase(field);
-      first.emplace(reference_.identity_of(fields), &row);
+      first.emplace(contract_.identity_of(fields), &row);
       first.emplace(std::move(fields), &row);
     }
     return first;
@@ -269,7 +274,7 @@ class Comparer {
   const Row* counterpart(const std::map<Fields, const Row*>& first, const Row& row) const {
     auto found = first.find(row.fields);
     if (found == first.end() || found->second->record == row.record)
-      found = first.find(reference_.identity_of(row.fields));
+      found = first.find(contract_.identity_of(row.fields));
     return found == first.end() ? nullptr : found->second;
   }
 
@@ -292,43 +297,39 @@ class Comparer {
       }
   }
 
-  /// -1 for a number that is too low, 1 for one that a replay can have raised, and 0 for any other difference.
-  int deviation(const std::string& path, const FieldValue* is, const FieldValue* should) const {
-    const auto computed = reference_.computed.find(column_of(path));
-    if (computed == reference_.computed.end() || is == nullptr || should == nullptr || is->type != should->type)
-      return 0;
-    const std::optional<long double> own = number_in(is->text);
-    const std::optional<long double> right = number_in(should->text);
-    if (!own || !right) return 0;
-    return *own < *right && computed->second.lower_is_loss      ? -1
-           : *own > *right && computed->second.higher_is_replay ? 1
-                                                                : 0;
+  Differences& differences_of(Deviation deviation) {
+    if (deviation == Deviation::kHigher) return result_.higher;
+    if (deviation == Deviation::kShifted) return result_.shifted;
+    if (deviation == Deviation::kUnexplained) return result_.changed;
+    return deviation == Deviation::kLower ? result_.lower : result_.impossible;
   }
 
   void add_difference(const Row& wanted, const Row& found) {
     Fields names = wanted.fields;
     names.insert(found.fields.begin(), found.fields.end());
     std::vector<std::string> parts;
-    int least = 1;
-    if (const std::optional<size_t> cause = reference_.cause_of(wanted.fields, input_))
+    std::map<std::string, Deviation> deviations;
+    if (const std::optional<size_t> cause = contract_.cause_of(wanted.fields, input_))
       result_.wrong_inputs.push_back(*cause);
     for (const auto& [name, value] : names) {
       const FieldValue* const is = found.fields.contains(name) ? &found.fields.at(name) : nullptr;
       const FieldValue* const should = wanted.fields.contains(name) ? &value : nullptr;
       if (is != nullptr && should != nullptr && *is == *should) continue;
       parts.push_back(fmt::format("{} {}, expected {}", name, shown_value(is, should), shown_value(should, is)));
-      const int own = deviation(name, is, should);
-      least = std::min(least, own);
-      if (own == 0) result_.changed_fields.insert(column_of(name));
+      Deviation& known = deviations[column_of(name)];
+      known = std::max(known, deviation_of(contract_, column_of(name), is, should));
     }
-    Differences& kind = least < 0 ? result_.lower : least > 0 ? result_.higher : result_.changed;
-    kind.push_back({fmt::format("{}: {}", fields_text(reference_.identity_of(wanted.fields)), fmt::join(parts, "; ")),
+    const Deviation worst = deviation_of_result(contract_, deviations);
+    for (const auto& [column, deviation] : deviations)
+      if (worst == Deviation::kUnexplained && deviation == worst) result_.changed_fields.insert(column);
+    Differences& kind = differences_of(worst);
+    kind.push_back({fmt::format("{}: {}", fields_text(contract_.identity_of(wanted.fields)), fmt::join(parts, "; ")),
                     wanted.fields,
                     wanted.record,
                     {found.record}});
   }
 
-  const Reference& reference_;
+  const OutputContract& contract_;
   const ComparedRuns& runs_;
   const InputIndex& input_;
   std::vector<Row> expected_;
@@ -343,8 +344,8 @@ class Comparer {
 
 }  // namespace
 
-OutputComparison compare_output(const Reference& reference, const ComparedRuns& runs, const InputIndex& input) {
-  return Comparer(reference, runs, input).run();
+OutputComparison compare_output(const OutputContract& contract, const ComparedRuns& runs, const InputIndex& input) {
+  return Comparer(contract, runs, input).run();
 }
 
 }  // namespace wavetank::real

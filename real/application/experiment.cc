@@ -32,10 +32,18 @@ constexpr uint32_t kMostReplicas = 3;
 /// After a fault on an application without a consumer group, and for output that is missing although all is committed.
 constexpr Duration kFurtherPatience = 10_s;
 
-bool names_internal_topic(const std::string& topic) {
-  constexpr std::string_view kEndings[] = {"-repartition", ".internal", "heartbeats", "heartbeat"};
-  return topic.starts_with('_') || names_changelog(topic) || topic.starts_with("repartition__") ||
-         std::ranges::any_of(kEndings, [&](std::string_view ending) { return topic.ends_with(ending); });
+/// A name alone is no evidence, because a topic of results may have any name. Kafka Streams, Faust and Quix put their
+/// consumer group into the names of their own topics, and MirrorMaker has topics that begin with "mm2-".
+bool is_framework_topic(const std::string& topic, const Activity& activity) {
+  if (topic.starts_with("__") || topic.starts_with("_confluent")) return true;
+  if (names_changelog(topic) || topic.ends_with("-repartition") || topic.starts_with("repartition__"))
+    return std::ranges::any_of(activity.groups(), [&](const auto& group) {
+      return topic.starts_with(group.first + "-") || topic.find("__" + group.first) != std::string::npos;
+    });
+  const auto is_mirror_makers = [](const std::string& name) { return name.starts_with("mm2-"); };
+  return (topic.ends_with(".internal") || topic == "heartbeats" || topic.ends_with(".heartbeats")) &&
+         (std::ranges::any_of(activity.fetched_topics(), is_mirror_makers) ||
+          std::ranges::any_of(activity.written(), is_mirror_makers, &TopicPartition::topic));
 }
 
 KafkaSetup application_kafka(const scenarios::Scenario& scenario, const ApplicationSpec& spec, const Setup& setup) {
@@ -144,15 +152,18 @@ class ApplicationExperiment final : public Experiment {
     std::set<std::string> topics;
     for (const TopicPartition& each : activity.written())
       if (names_dead_letters(each.topic) ||
-          (!names_internal_topic(each.topic) && !activity.fetched_topics().contains(each.topic) &&
+          (!is_framework_topic(each.topic, activity) && !activity.fetched_topics().contains(each.topic) &&
            (spec_.backlog || std::ranges::any_of(spec_.inputs, &InputSpec::preload) ||
             !activity.written_before_input().contains(each.topic))))
         topics.insert(each.topic);
     for (const Stream& stream : run_.references)
       if (stream.kind == Stream::Kind::kTopic) topics.insert(stream.name);
-    for (const OutputSpec& output : spec_.outputs)
-      output.guarantee != "none" && spec_.is_topic(output) ? void(topics.insert(output.name))
-                                                           : void(topics.erase(output.name));
+    for (const OutputSpec& output : spec_.outputs) {
+      if (output.guarantee != "none" && spec_.is_topic(output))
+        topics.insert(output.name);
+      else
+        topics.erase(output.name);
+    }
     for (const InputSpec& input : spec_.inputs)
       if (input.is_topic()) topics.erase(input.name);
     return topics;
@@ -184,6 +195,7 @@ class ApplicationExperiment final : public Experiment {
     for (const InputSpec& input : spec_.inputs)
       if (input.preload) record.header.preloaded.push_back(input.name);
     record.hops = run_.hops;
+    record.header.controls = run_.controls;
     record.header.schemas = read_schemas(spec_).value_or(std::vector<TopicSchema>());
   }
 

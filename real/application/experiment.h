@@ -17,11 +17,12 @@ using ReferenceOrigins = std::vector<std::vector<InputPlace>>;
 struct ApplicationRun {
   /// The outputs of both runs without faults. While there are none, a run only observes.
   std::vector<Stream> references = {};
-  bool reordered = false;              ///< the partitions' input is interleaved differently
-  Duration commit_interval = {};       ///< or the polling period, without faults; a short run may not show it
-  ReferenceOrigins origins = {};       ///< empty: a run must send the whole input
-  std::vector<Stream> hops = {};       ///< as Record::hops, of the first run without faults
-  std::set<std::string> passive = {};  ///< the programs that fetched nothing in that run
+  bool reordered = false;                 ///< the partitions' input is interleaved differently
+  Duration commit_interval = {};          ///< or the polling period, without faults; a short run may not show it
+  ReferenceOrigins origins = {};          ///< empty: a run must send the whole input
+  std::vector<Stream> hops = {};          ///< as Record::hops, of the first run without faults
+  std::set<std::string> passive = {};     ///< the programs that fetched nothing in that run
+  std::vector<ControlRun> controls = {};  ///< what the burst has shown
 };
 
 /// `scenario` must be an application's. It and `run` must outlive the experiment.

@@ -30,7 +30,8 @@ FailedRequests::FailedRequests(const Record& record, const OutputReview& review)
     for (const Row& row : output.effects.rows)
       if (row.record->current) without_effect_.erase(input_of(output, row.fields));
     if (output.dead_letters) continue;
-    const OutputComparison found = compare_output(output.reference, {output.reference.all, output.effects}, input_);
+    const OutputComparison found =
+        compare_output(output.reference.contract, {output.reference.all, output.effects}, input_);
     incomplete.insert(found.lost_inputs.begin(), found.lost_inputs.end());
     for (const ResultDifference& each : found.unexpected)
       rerouted_ |= !failed_.contains(input_.source_of(*each.found.back(), each.fields).value_or(SIZE_MAX));
@@ -40,7 +41,7 @@ FailedRequests::FailedRequests(const Record& record, const OutputReview& review)
 }
 
 size_t FailedRequests::input_of(const JudgedOutput& output, const Fields& fields) const {
-  return output.reference.cause_of(fields, input_).value_or(SIZE_MAX);
+  return output.reference.contract.cause_of(fields, input_).value_or(SIZE_MAX);
 }
 
 /// Records of two kinds may be joined if they share a value that identifies one of them within its kind.
@@ -127,7 +128,7 @@ std::vector<Row> FailedRequests::expected_of(const JudgedOutput& output) const {
 
 bool FailedRequests::obscures(const JudgedOutput& output) const {
   const auto untraced = [&](const Row& row) { return input_of(output, row.fields) == SIZE_MAX; };
-  return !failed_.empty() && (output.reference.mode == Reference::Mode::kUpdates ||
+  return !failed_.empty() && (output.reference.contract.mode == OutputContract::Mode::kUpdates ||
                               std::ranges::any_of(output.reference.expected, untraced));
 }
 
@@ -137,9 +138,11 @@ std::string FailedRequests::doubt_about(const JudgedOutput& output) const {
   const std::string unknown = fmt::format("the outcome of {} is unknown", quantity(failed_.size(), "request"));
   if (obscures(output))
     return unknown + ", and its results are aggregates, or have no field that identifies their request";
-  for (const auto& [column, growth] : reference.computed)
-    if (!reference.serials.contains(column) && (growth.lower_is_loss || is_balance(output, column)))
-      return fmt::format("{}, and `{}` may be a running total; if it is none, list it as `ignore`", unknown, column);
+  for (const auto& [column, term] : reference.contract.computed) {
+    if (reference.contract.serials.contains(column) || term.role == ColumnRole::kExact) continue;
+    if (term.role != ColumnRole::kUnknown || is_balance(output, column))
+      return fmt::format("{0}, and `{1}` may be a running total; if it is none, set `exact: [{1}]`", unknown, column);
+  }
   const auto depends = [&](const Row& row) { return dependants_.contains(input_of(output, row.fields)); };
   return std::ranges::any_of(reference.expected, depends) ? unknown + ", and other records refer to one of them" : "";
 }
@@ -161,8 +164,8 @@ bool FailedRequests::may_explain(const JudgedOutput& output, const Differences& 
 void FailedRequests::weigh(const JudgedOutput& output, const OutputComparison& found, Ruling& ruling) const {
   if (failed_.empty() || ruling.weight == Ruling::Weight::kDoubt) return;
   const Differences* const own = ruling.differences;
-  const bool of_values =
-      own == &found.lower || own == &found.higher || own == &found.changed || own == &found.unexpected;
+  const bool of_values = own == &found.lower || own == &found.higher || own == &found.impossible ||
+                         own == &found.shifted || own == &found.changed || own == &found.unexpected;
   if (!of_values && !(own == &found.lost && (!found.unexpected.empty() || may_explain(output, found.lost)))) return;
   ruling.weight = Ruling::Weight::kDoubt;
   ruling.doubt = "which may depend on a request that failed or timed out";

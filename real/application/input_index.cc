@@ -21,7 +21,8 @@ std::optional<size_t> only_entry(const std::multimap<Key, size_t>& entries, cons
 
 }  // namespace
 
-InputIndex::InputIndex(const Record& record) : record_(record), contents_(record.input.size()) {
+InputIndex::InputIndex(const Record& record)
+    : record_(record), contents_(record.input.size()), timestamps_(record.input.size(), -1) {
   // An older timestamp was kept from a dump, and is not the time of sending.
   const int64_t before_run = record.header.began_unix_ms - 60'000;
   std::map<std::pair<TopicPartition, int64_t>, size_t> indices;
@@ -34,6 +35,7 @@ InputIndex::InputIndex(const Record& record) : record_(record), contents_(record
       const auto index = indices.find({{stream.name, each.partition}, each.offset});
       if (index == indices.end()) continue;
       if (each.value) whole_values_.emplace(*each.value, index->second);
+      timestamps_[index->second] = each.timestamp_ms;
       if (each.timestamp_ms < before_run) note_time(each.timestamp_ms);
       for (const auto& [path, value] : decoder.decode(each)) add(path, value.text, index->second);
     }
@@ -44,10 +46,6 @@ void InputIndex::add(const std::string& path, const std::string& text, size_t in
   const std::string column = column_of(path);
   const std::string_view stored = values_[column].emplace(text, index)->first;
   if (column != kKeyField && !column.starts_with(kHeaderPrefix)) contents_[index].push_back(stored);
-  if (const std::optional<long double> number = number_in(text)) {
-    sums_[column] += *number;
-    negative_ |= *number < 0;
-  }
   if (!mentioned_.insert(stored).second) return;
   for (const TextToken& token : tokens_in(stored)) {
     mentioned_.insert(token.text);
@@ -119,14 +117,6 @@ bool InputIndex::is_carried_by(const StoredRecord& copy, const Fields& fields) c
 }
 
 bool InputIndex::mentions(std::string_view text) const { return mentioned_.contains(text); }
-
-bool InputIndex::has_total(long double number) const {
-  const auto equals = [&](long double total) {
-    return total != 0 && std::abs(total - number) <= 1e-12 * std::abs(total);
-  };
-  return equals(static_cast<long double>(size())) ||
-         std::ranges::any_of(sums_, [&](const auto& sum) { return equals(sum.second); });
-}
 
 Time InputIndex::last_due_before(Time at) const {
   const auto next = std::ranges::upper_bound(record_.input, at, {}, &InputEntry::due);

@@ -32,14 +32,13 @@ class InputIndex {
 
   /// Whether `text` is a value of the input, or a time or a long word within one.
   bool mentions(std::string_view text) const;
-  /// Whether `number` is the count of the input records, or the sum of one of their columns.
-  bool has_total(long double number) const;
-  bool has_negative_numbers() const { return negative_; }
   /// The newest event time within a week of the run, in milliseconds since 1970.
   std::optional<int64_t> newest_recent_time() const { return newest_; }
 
   /// The records that have each value, by column.
   const std::map<std::string, std::multimap<std::string, size_t>>& values() const { return values_; }
+  /// Kafka's timestamp of each record.
+  const std::vector<int64_t>& timestamps() const { return timestamps_; }
   size_t size() const { return record_.input.size(); }
   Time due(size_t index) const { return record_.input[index].due; }
   /// When the last input before `at` was due; Time::never() if there is none.
@@ -54,9 +53,8 @@ class InputIndex {
   std::multimap<std::string_view, size_t> whole_values_;
   std::vector<std::vector<std::string_view>> contents_;  // by record; these and the next point into values_
   std::set<std::string_view> mentioned_;
-  std::map<std::string, long double> sums_;  // by column
   std::optional<int64_t> newest_;
-  bool negative_ = false;
+  std::vector<int64_t> timestamps_;
 };
 
 }  // namespace wavetank::real

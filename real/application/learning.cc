@@ -85,6 +85,9 @@ Learning learn_application(const scenarios::Scenario& scenario, FaultFreeRecords
     const scenarios::RunResult burst = judge_by_references(*records.burst);
     learning.any_rate =
         judge_real(scenario, {&burst}, true).conclusion == scenarios::ScenarioResult::Conclusion::kPassed;
+    for (std::string& output :
+         changed_outputs(spec, *records.burst, burst.outcome != scenarios::Outcome::kNotConverged))
+      run.controls.push_back({ControlRun::Kind::kBurst, false, std::move(output)});
   }
   learning.divisible = learning.any_rate && !run.origins.empty();
   learning.strict = strict_in_all(*experiment, records);

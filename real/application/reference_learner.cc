@@ -1,42 +1,45 @@
-// Guesses what the user has not stated: the role of each column, and whether results are events or updates. The
-// self-test then shows what a guess would hide.
-#include <fmt/format.h>
-
+// Learns the contract of an output from the two fault-free runs and the input, in this order:
+//
+// 1. Copies. A column whose values all occur in one column of the input was copied from it. If a value occurs in one
+//    input record only, the result names that record: {"order": "o-17"}.
+// 2. Aggregates. A number that the input reproduces is a count, a sum, a minimum, a maximum or an average, perhaps of
+//    a window: {"customer": "c1", "n": 4}, where the input has four records of c1.
+// 3. Windows that no aggregate proves: a round time that the input lacks, such as {"start": "10:05:00"}.
+// 4. Events or updates. Results are updates if a proven aggregate grows from one to the next, or if the fault-free runs
+//    agree only on the last of each key.
+//
+// The name of a column decides nothing here. It only selects the role that a message suggests.
 #include <algorithm>
+#include <array>
 #include <cmath>
+#include <numeric>
 
+#include "real/application/aggregate_proof.h"
+#include "real/application/number_trend.h"
+#include "real/application/numbering.h"
 #include "real/application/reference.h"
 #include "real/application/reference_doubt.h"
 
 namespace wavetank::real {
 namespace {
 
-/// How a number moves from one result of a series to the next.
-struct NumberTrend {
-  bool rises = false;
-  bool falls = false;
-  bool rests = false;        ///< it stays while another field changes
-  bool counts = true;        ///< each series is 1, 2, 3 and so on
-  bool adds_input = true;    ///< each step is a number of the input
-  bool steps_by_one = true;  ///< from any first value
-  bool restarts = true;      ///< each value is the one before plus 1, or else 0 or 1
-  bool whole = true;
-  bool negative = false;
-  long double largest_step = 0;
-};
-
-std::optional<long double> number_at(const Row& row, const std::string& column) {
-  const auto field = row.fields.find(column);
-  return field == row.fields.end() ? std::nullopt : number_in(field->second.text);
+bool is_round_time(const std::string& text) {
+  return std::ranges::any_of(tokens_in(text), [](const TextToken& token) {
+    return token.kind != TextToken::Kind::kWord && token.ms % 100 == 0;
+  });
 }
 
-long double column_sum(const std::vector<Row>& rows, const std::string& column) {
-  long double sum = 0;
-  for (const Row& row : rows) sum += number_at(row, column).value_or(0);
-  return sum;
+bool are_numbers(const std::vector<std::string>& texts) {
+  return std::ranges::all_of(texts, [](const std::string& text) { return number_in(text).has_value(); });
 }
 
-bool names_total(const std::string& column) { return has_word(column, "count cnt n num total sum"); }
+ColumnRole role_by_name(const std::string& column) {
+  if (has_word(column, "min minimum low lowest")) return ColumnRole::kMinimum;
+  if (has_word(column, "max maximum high highest")) return ColumnRole::kMaximum;
+  if (has_word(column, "avg average mean median ratio rate balance")) return ColumnRole::kAverage;
+  if (has_word(column, "count cnt n num")) return ColumnRole::kCount;
+  return has_word(column, "total sum") ? ColumnRole::kSum : ColumnRole::kUnknown;
+}
 
 class ReferenceLearner {
  public:
@@ -46,32 +49,28 @@ class ReferenceLearner {
   Reference run() {
     read();
     leave_out_serial();
-    const auto columns = column_texts(reference_.rows_that_count(first_));
-    for (const auto& [column, texts] : columns)
-      if (const std::string* const origin = runs_.input.origin_of(texts)) reference_.identifying[column] = *origin;
-    traced_ = std::ranges::all_of(
-        first_, [&](const Row& row) { return reference_.cause_of(row.fields, runs_.input).has_value(); });
-    for (const auto& [column, texts] : columns) classify(column, texts);
-    choose_key(columns);
-    for (auto& [column, growth] : reference_.computed) growth = growth_of(column);
+    has_cache_ = !runs_agree();
+    columns_ = column_texts(contract_.rows_that_count(first_));
+    for (const auto& [column, texts] : columns_)
+      if (const std::string* const origin = runs_.input.origin_of(texts)) contract_.identifying[column] = *origin;
+    prove_from_groups();
+    find_windows();
+    find_computed();
+    choose_key();
+    prove_without_groups();
     choose_mode();
-    reference_.expected = reference_.rows_that_count(first_);
-    reference_.all = std::move(first_);
+    take_stated_roles();
+    reference_.expected = contract_.rows_that_count(first_);
+    reference_.all = first_;
     reference_.alike = count_alike(sorted_fields(reference_.expected));
-    for (const auto& [column, texts] : columns) {
-      if (may_be_serial(column, texts))
-        reference_.serials.insert(column);
-      else if (may_be_counter(column, texts))
-        reference_.counters.insert(column);
-    }
-    for (auto& [column, growth] : reference_.computed) growth.higher_is_replay &= !reference_.serials.contains(column);
-    if (!spec_.updates.has_value()) reference_.grouped_by = find_grouping(reference_, second_, runs_.input);
-    reference_.doubt = find_reference_doubt(reference_, reference_.rows_that_count(second_), runs_, spec_);
+    guess_numbering(reference_, rows_, runs_, spec_);
+    if (!spec_.updates.has_value()) contract_.grouped_by = find_grouping(reference_, second_, runs_.input);
+    reference_.doubt = find_reference_doubt(reference_, contract_.rows_that_count(second_), runs_, spec_);
     return std::move(reference_);
   }
 
  private:
-  using Mode = Reference::Mode;
+  using Mode = OutputContract::Mode;
   using Texts = std::vector<std::string>;
 
   void read() {
@@ -80,115 +79,120 @@ class ReferenceLearner {
   }
 
   bool runs_agree(const std::string& without = {}) const {
-    return sorted_fields(reference_.rows_that_count(first_), without) ==
-           sorted_fields(reference_.rows_that_count(second_), without);
-  }
-
-  bool is_stated(const std::string& column) const {
-    return is_listed(column, spec_.compare) || is_listed(column, spec_.identity);
+    return sorted_fields(contract_.rows_that_count(first_), without) ==
+           sorted_fields(contract_.rows_that_count(second_), without);
   }
 
   /// Both runs give out the same numbers, but to other rows.
   void leave_out_serial() {
-    const std::vector<Row> rows = reference_.rows_that_count(first_);
+    const std::vector<Row> rows = contract_.rows_that_count(first_);
     if (rows.empty()) return;
-    for (const auto& [field, value] : rows.front().fields)
-      if (!is_stated(field) && is_serial(field, rows) && !runs_agree() && runs_agree(field)) {
+    for (const auto& [field, value] : rows.front().fields) {
+      if (is_listed(field, spec_.compare) || is_listed(field, spec_.identity) || !names_id(field)) continue;
+      if (has_distinct_integers(field, rows) && !runs_agree() && runs_agree(field)) {
         reference_.reader.leave_out(field, "a generated id");
         return read();
       }
+    }
   }
 
-  bool is_only_copy(const std::string& column) const {
-    const auto own = reference_.identifying.find(column);
-    return own != reference_.identifying.end() && std::ranges::count_if(reference_.identifying, [&](const auto& each) {
-                                                    return each.second == own->second;
-                                                  }) == 1;
+  bool can_be_computed(const std::string& column) const {
+    return column != kKeyField && !is_listed(column, spec_.identity) && are_numbers(columns_.at(column));
   }
 
-  /// Whether a number counts the results of each key, or of each value of a copied field. That is state.
-  bool counts_by_content(const std::string& column) const {
-    const auto counts = [](const NumberTrend& trend) { return trend.rises && trend.steps_by_one; };
-    return counts(trend_by_key(column)) || std::ranges::any_of(reference_.identifying, [&](const auto& each) {
-             std::set<Fields> series;
-             const NumberTrend trend = trend_of(column, [&](const Row& row) {
-               return *series.insert(row.fields.contains(each.first) ? Fields{*row.fields.find(each.first)} : Fields())
-                           .first;
-             });
-             return counts(trend) && series.size() > 1;
-           });
+  bool is_traced_by(const OutputContract& contract) const {
+    return std::ranges::all_of(first_,
+                               [&](const Row& row) { return contract.cause_of(row.fields, runs_.input).has_value(); });
   }
 
-  /// Numbers without gaps that follow the order of writing whatever the results hold.
-  bool may_be_counter(const std::string& column, const Texts& texts) const {
-    const auto origin = reference_.identifying.find(column);
-    if (reference_.mode == Mode::kUpdates || column == kKeyField || is_stated(column) || is_only_copy(column) ||
-        (origin == reference_.identifying.end() ? !reference_.computed.contains(column) : origin->second == column))
-      return false;
-    std::set<long double> numbers;
-    for (const std::string& text : texts) numbers.insert(number_in(text).value_or(-1));
-    if (*numbers.begin() < 0 || (!traced_ && numbers.size() < texts.size()) ||
-        *numbers.rbegin() - *numbers.begin() + 1 != static_cast<long double>(numbers.size()))
-      return false;
-    const auto advances = [](const NumberTrend& trend) {
-      return trend.whole && trend.rises && (!trend.falls || trend.restarts);
-    };
-    return (advances(trend_of(column, [](const Row&) { return Fields(); })) || advances(trend_by_key(column))) &&
-           !counts_by_content(column) && count_alike(sorted_fields(reference_.expected, column)) == 0;
+  /// A minimum or a median is one of the input's numbers too, and a count or a window can be by accident. A copy of
+  /// each record has them all.
+  bool has_only_some_values(const std::string& column) const {
+    const Texts& texts = columns_.at(column);
+    const auto& values = runs_.input.values().at(contract_.identifying.at(column));
+    return column != kKeyField && time_or_number_in(texts.front()) &&
+           !std::ranges::all_of(values,
+                                [&](const auto& each) { return std::ranges::binary_search(texts, each.first); });
   }
 
-  /// A serial number can also be the same in both runs, and have gaps after a rollback.
-  bool may_be_serial(const std::string& column, const Texts& texts) const {
-    if (is_stated(column) || !is_serial(column, reference_.expected) || is_only_copy(column)) return false;
-    std::set<long double> numbers;
-    for (const std::string& text : texts) numbers.insert(number_in(text).value_or(0));
-    // Each worker may reserve a block of numbers.
-    const bool dense = *numbers.rbegin() - *numbers.begin() < static_cast<long double>(2 * texts.size() + 200);
-    // A query may return the rows of a table in any order.
-    const bool ascends =
-        runs_.first.kind == Stream::Kind::kRows || !trend_of(column, [](const Row&) { return Fields(); }).falls;
-    return dense && ascends && count_alike(sorted_fields(reference_.expected, column)) == 0;
-  }
-
-  static uint64_t count_alike(const std::vector<Fields>& rows) {
-    uint64_t count = 0;
-    for (size_t i = 0; i < rows.size(); ++i)
-      if ((i > 0 && rows[i] == rows[i - 1]) || (i + 1 < rows.size() && rows[i] == rows[i + 1])) ++count;
-    return count;
-  }
-
-  void classify(const std::string& column, const Texts& texts) {
-    if (column == kKeyField || is_listed(column, spec_.identity)) return;
-    if (is_window(column, texts))
-      reference_.windows.push_back(column);
-    else if (!reference_.identifying.contains(column) &&
-             std::ranges::all_of(texts, [](const std::string& text) { return number_in(text).has_value(); }))
-      reference_.computed[column] = {};
+  void prove_from_groups() {
+    OutputContract certain = contract_;
+    std::erase_if(certain.identifying, [&](const auto& each) { return has_only_some_values(each.first); });
+    AggregateQuestion question{.rows = first_, .has_cache = has_cache_, .traced = is_traced_by(certain)};
+    for (const auto& [column, texts] : columns_) {
+      if (!can_be_computed(column) || certain.identifying.contains(column)) continue;
+      if (contract_.identifying.contains(column) && question.traced) continue;
+      question.columns.insert(column);
+      if (contract_.identifying.contains(column)) question.copied.insert(column);
+    }
+    proof_ = prove_aggregates(question, table_);
+    for (const auto& [column, role] : proof_.roles) {
+      contract_.computed[column] = {role, TermSource::kProven};
+      contract_.identifying.erase(column);
+    }
+    for (const std::string& column : proof_.windows) contract_.identifying.erase(column);
+    contract_.windows = proof_.windows;
+    for (const std::string& column : question.copied)
+      if (contract_.identifying.contains(column)) picked_.push_back(column);
+    traced_ = is_traced_by(contract_);
   }
 
   /// A cache changes how often a window is written, but not which windows a key has.
-  bool is_window(const std::string& column, const Texts& texts) const {
-    const auto has_time = [](const std::string& text) {
-      return std::ranges::any_of(tokens_in(text), [](const TextToken& token) {
-        return token.kind != TextToken::Kind::kWord && token.ms % 100 == 0;
-      });
-    };
-    const bool named = names_window(column);
-    if (reference_.reader.omits(column) ||
-        (!named && (traced_ || names_total(column) || has_word(column, "last latest max updated") ||
-                    !std::ranges::all_of(texts, has_time))))
-      return false;
-    const auto pairs = [&](const std::vector<Row>& rows) {
-      std::map<std::string, std::set<std::string>> by_key;
+  bool has_same_values_for_each_key(const std::string& column) const {
+    const auto by_key = [&](const std::vector<Row>& rows) {
+      std::map<std::string, std::set<std::string>> values;
       for (const Row& row : rows)
-        for (const auto& [path, value] : row.fields)
-          if (column_of(path) == column && (named || path == column))
-            by_key[row.fields.contains(kKeyField) ? row.fields.at(kKeyField).text : ""].insert(value.text);
-      return by_key;
+        if (const auto field = row.fields.find(column); field != row.fields.end())
+          values[row.fields.contains(kKeyField) ? row.fields.at(kKeyField).text : ""].insert(field->second.text);
+      return values;
     };
-    const auto own = pairs(first_);
-    return !own.empty() && own == pairs(second_) &&
-           (named || std::ranges::any_of(own, [](const auto& entry) { return entry.second.size() > 1; }));
+    const auto own = by_key(first_);
+    return own == by_key(second_) && std::ranges::any_of(own, [](const auto& each) { return each.second.size() > 1; });
+  }
+
+  void find_windows() {
+    if (!contract_.windows.empty()) contract_.key_source = TermSource::kProven;
+    if (traced_ || !proof_.roles.empty()) return;
+    Texts indices;
+    Texts numbers;
+    for (const auto& [column, texts] : columns_) {
+      if (column == kKeyField || is_listed(column, spec_.identity) || reference_.reader.omits(column)) continue;
+      const bool stable = has_same_values_for_each_key(column);
+      if (stable && std::ranges::all_of(texts, is_round_time))
+        contract_.windows.push_back(column);
+      else if (are_numbers(texts) && !contract_.identifying.contains(column))
+        (stable && has_cache_ ? indices : numbers).push_back(column);
+    }
+    // The time of a key's latest record looks like a window, but the totals beside it go on rising.
+    const auto rises = [&](const std::string& column) {
+      const NumberTrend trend = number_trend_by(column, rows_, kKeyField);
+      return trend.only_rises() && !trend.rests;
+    };
+    const auto is_copied = [&](const std::string& column) { return contract_.identifying.contains(column); };
+    if (!contract_.windows.empty()) {
+      const bool doubtful = std::ranges::any_of(contract_.windows, is_copied) ||
+                            (!numbers.empty() && std::ranges::all_of(numbers, rises));
+      contract_.key_source = doubtful ? TermSource::kGuessed : TermSource::kProven;
+    } else if (!indices.empty() && !numbers.empty()) {
+      contract_.windows = std::move(indices);
+      contract_.key_source = TermSource::kGuessed;
+    }
+  }
+
+  bool is_window(const std::string& column) const { return std::ranges::count(contract_.windows, column) != 0; }
+
+  void find_computed() {
+    for (const auto& [column, texts] : columns_)
+      if (can_be_computed(column) && !is_window(column) && !contract_.identifying.contains(column))
+        contract_.computed.try_emplace(column);
+    // One of the input's numbers for each key may be a quantile, which a replay changes.
+    OutputContract without_picked = contract_;
+    for (const std::string& column : picked_)
+      if (!is_window(column)) without_picked.computed.try_emplace(column);
+    const std::vector<Row> rows = contract_.rows_that_count(first_);
+    std::set<Fields> identities;
+    for (const Row& row : rows) identities.insert(without_picked.identity_of(row.fields));
+    if (identities.size() == rows.size()) contract_.computed = std::move(without_picked.computed);
   }
 
   /// A key that is a generated id relates no result to another.
@@ -202,158 +206,166 @@ class ReferenceLearner {
            });
   }
 
-  void choose_key(const std::map<std::string, Texts>& columns) {
-    reference_.key = spec_.identity;
-    if (!spec_.identity.empty()) return;
-    if (has_kafka_keys()) {
-      reference_.key = {kKeyField};
+  void choose_key() {
+    contract_.key = spec_.identity;
+    if (!spec_.identity.empty()) {
+      contract_.key_source = TermSource::kStated;
+    } else if (has_kafka_keys()) {
+      contract_.key = {kKeyField};
       if (spec_.updates != true)
-        reference_.key.insert(reference_.key.end(), reference_.windows.begin(), reference_.windows.end());
-    } else if (spec_.updates == true) {
-      for (const auto& [column, texts] : columns)
-        if (!reference_.computed.contains(column)) reference_.key.push_back(column);
+        contract_.key.insert(contract_.key.end(), contract_.windows.begin(), contract_.windows.end());
+      if (contract_.key.size() == 1) contract_.key_source = TermSource::kDefault;
+    } else {
+      contract_.key_source = TermSource::kDefault;
+      for (const auto& [column, texts] : columns_)
+        if (spec_.updates == true && !contract_.computed.contains(column)) contract_.key.push_back(column);
     }
-  }
-
-  template <class Series>
-  NumberTrend trend_of(const std::string& column, const Series& series_of) const {
-    NumberTrend trend;
-    for (const std::vector<Row>* rows : {&first_, &second_}) {
-      std::map<std::pair<int32_t, Fields>, const Row*> latest;
-      for (const Row& row : *rows) {
-        const std::optional<long double> number = number_at(row, column);
-        if (!number) continue;
-        const Row* const before = std::exchange(latest[{row.record->partition, series_of(row)}], &row);
-        const long double step = *number - (before == nullptr ? 0 : number_at(*before, column).value_or(0));
-        trend.counts &= step == 1;
-        trend.adds_input = trend.adds_input && runs_.input.mentions(fmt::format("{:.12g}", static_cast<double>(step)));
-        trend.largest_step = std::max(trend.largest_step, step);
-        trend.whole &= *number == std::floor(*number);
-        trend.negative |= *number < 0;
-        if (before == nullptr) continue;
-        trend.steps_by_one &= step == 1;
-        trend.restarts &= step == 1 || (step < -1 && *number <= 1);
-        trend.rises |= step > 0;
-        trend.falls |= step < 0;
-        trend.rests |= step == 0 && before->fields != row.fields;
-      }
-    }
-    return trend;
   }
 
   NumberTrend trend_by_key(const std::string& column) const {
-    return trend_of(column, [&](const Row& row) {
-      return reference_.key.empty() ? reference_.identity_of(row.fields) : reference_.key_of(row.fields);
+    return number_trend(column, rows_, [&](const Row& row) {
+      return contract_.key.empty() ? contract_.identity_of(row.fields) : contract_.key_of(row.fields);
     });
   }
 
-  /// Whether the last values of all keys add up to the number of input records, or to the sum of one of their fields.
-  bool ends_at_input_total(const std::string& column) const {
-    long double sum = 0;
-    for (const auto& [key, row] : reference_.last_of_keys(first_)) sum += number_at(*row, column).value_or(0);
-    return runs_.input.has_total(sum);
+  /// What `rows` have if they add up to the number of input records, or to the sum of one of their columns.
+  ColumnRole role_of_total(const std::string& column, const std::vector<const Row*>& rows) {
+    long double total = 0;
+    for (const Row* row : rows) total += number_at(*row, column).value_or(0);
+    if (total == 0 || rows.size() >= runs_.input.size()) return ColumnRole::kUnknown;
+    if (total == static_cast<long double>(runs_.input.size())) return ColumnRole::kCount;
+    for (const InputTable::Numbers& numbers : table_.numbers()) {
+      long double sum = 0;
+      bool negative = false;
+      for (const std::vector<long double>& own : numbers) {
+        sum = std::accumulate(own.begin(), own.end(), sum);
+        negative |= std::ranges::any_of(own, [](long double number) { return number < 0; });
+      }
+      if (std::abs(sum - total) <= 1e-12L * std::abs(sum)) return negative ? ColumnRole::kAverage : ColumnRole::kSum;
+    }
+    return ColumnRole::kUnknown;
   }
 
-  /// Without two values of one key to compare, an aggregate of positive numbers is taken for a count or a sum.
-  Growth growth_of(const std::string& column) const {
+  std::vector<const Row*> last_rows() const {
+    std::map<Fields, const Row*> last = contract_.last_of_keys(first_);
+    if (contract_.key.empty()) {
+      last.clear();
+      for (const Row& row : first_)
+        if (row.record->current) last[contract_.identity_of(row.fields)] = &row;
+    }
+    std::vector<const Row*> rows;
+    rows.reserve(last.size());
+    for (const auto& [key, row] : last) rows.push_back(row);
+    return rows;
+  }
+
+  /// For a key that the input does not have as such, and for results that name their input record.
+  ColumnTerm term_without_groups(const std::string& column) {
     const NumberTrend trend = trend_by_key(column);
-    const bool in_list = std::ranges::none_of(first_, [&](const Row& row) { return row.fields.contains(column); });
-    if (in_list || has_word(column, "min minimum avg average mean median ratio rate")) return {};
-    if (trend.rises && !trend.falls)
-      return {true, !has_word(column, "max maximum") &&
-                        (!traced_ || trend.counts || trend.adds_input || ends_at_input_total(column))};
-    if (!traced_) {
-      const bool adds_up =
-          !trend.falls && !trend.negative && (!runs_.input.has_negative_numbers() || has_word(column, "count cnt"));
-      return {adds_up && trend.whole, adds_up && !has_word(column, "max maximum")};
-    }
-    // Each result has the id of its input, and may have a running total of all records, or of those with one field.
-    const auto rises_by = [&](const std::string& field) {
-      const NumberTrend own = trend_of(column, [&](const Row& row) {
-        return row.fields.contains(field) ? Fields{*row.fields.find(field)} : Fields();
-      });
-      return own.rises && !own.falls;
-    };
-    return {rises_by("") ||
-                std::ranges::any_of(reference_.identifying, [&](const auto& each) { return rises_by(each.first); }),
-            false};
+    ColumnRole role = traced_ ? running_role(column, first_, contract_, table_) : role_of_total(column, last_rows());
+    if (role != ColumnRole::kUnknown && !traced_) totals_.insert(column);
+    if (role == ColumnRole::kUnknown && trend.counts && trend.rises && (!traced_ || trend.series > 1))
+      role = ColumnRole::kCount;
+    if (role != ColumnRole::kUnknown) return {role, TermSource::kProven};
+    const auto rises_by = [&](const auto& field) { return number_trend_by(column, rows_, field.first).only_rises(); };
+    const bool rises = trend.only_rises() || (traced_ && (number_trend_by(column, rows_, "").only_rises() ||
+                                                          std::ranges::any_of(contract_.identifying, rises_by)));
+    const ColumnRole named = traced_ ? ColumnRole::kUnknown : role_by_name(column);
+    return {named == ColumnRole::kUnknown && rises ? ColumnRole::kSum : named};
   }
 
-  /// Whether the input has every key, and a number is neither a count of that key's records nor a sum of their values.
-  bool input_rules_out_total(const std::string& column) const {
-    std::map<std::string, std::set<size_t>> known;
-    const auto records_with = [&](const std::string& text) -> const std::set<size_t>& {
-      if (!known.contains(text)) known[text] = runs_.input.records_with("", text);
-      return known.at(text);
-    };
-    std::map<Fields, long double> latest;
-    bool count = true;
-    bool sum = true;
-    for (const Row& row : first_) {
-      const std::optional<long double> number = number_at(row, column);
-      if (!number || !row.fields.contains(kKeyField)) continue;
-      const std::set<size_t>& own = records_with(row.fields.at(kKeyField).text);
-      if (own.empty()) return false;
-      const auto step = static_cast<double>(*number - std::exchange(latest[reference_.key_of(row.fields)], *number));
-      count &= *number <= static_cast<long double>(own.size());
-      sum = sum && std::ranges::any_of(records_with(fmt::format("{:.12g}", step)),
-                                       [&](size_t index) { return own.contains(index); });
+  void prove_without_groups() {
+    for (auto& [column, term] : contract_.computed) {
+      if (term.source == TermSource::kGuessed) term = term_without_groups(column);
+      // An aggregate that begins anew in each window shows that it is one.
+      if (term.source == TermSource::kProven && contract_.key_source == TermSource::kGuessed)
+        contract_.key_source = TermSource::kProven;
     }
-    return !count && !sum;
   }
 
-  /// A number can also rise because it is a window's index or a meter's reading. `cached`: the runs had other updates.
-  std::string find_running_total(bool cached) const {
-    for (const auto& [column, growth] : reference_.computed)
-      if (!cached && runs_.input.has_total(column_sum(first_, column))) return {};
-    for (const auto& [column, growth] : reference_.computed)
-      if (ends_at_input_total(column)) return column;
-    for (const auto& [column, growth] : reference_.computed)
-      if (!cached && reference_.computed.size() > 1 && !names_total(column) && trend_by_key(column).rises) return {};
-    for (const auto& [column, growth] : reference_.computed) {
-      const NumberTrend trend = trend_by_key(column);
-      // A cache may also have skipped the same updates of a count in both runs.
-      const bool cached_count = (column == kValueField || has_word(column, "count cnt")) && trend.whole &&
-                                first_.size() != runs_.input.size() &&
-                                trend.largest_step <= static_cast<long double>(runs_.input.size());
-      const bool accumulates =
-          cached || trend.counts || ((cached_count || trend.adds_input) && !input_rules_out_total(column));
-      if (growth.higher_is_replay && trend.rises && !trend.falls && !trend.rests && accumulates &&
-          (reference_.computed.size() == 1 || names_total(column)))
-        return column;
+  /// A sum comes first, because its steps show more.
+  std::string find_running_total(size_t keys) const {
+    const bool all_proven = std::ranges::all_of(
+        contract_.computed, [](const auto& each) { return each.second.source == TermSource::kProven; });
+    std::string found;
+    for (const auto& [column, term] : contract_.computed) {
+      // The series 1, 2, 3 may also number windows, unless nothing else changes.
+      const bool covers_key =
+          proof_.roles.contains(column) ? proof_.series == keys : totals_.contains(column) || (all_proven && !traced_);
+      const bool is_cached_total = has_cache_ && contract_.only_grows && trend_by_key(column).rises;
+      if ((covers_key || is_cached_total) && (found.empty() || term.certain() == ColumnRole::kSum)) found = column;
     }
-    return {};
+    return found;
+  }
+
+  /// Whether all results together count or add up the input, so that none repeats another's.
+  bool divides_input() {
+    std::vector<const Row*> rows;
+    for (const Row& row : first_) rows.push_back(&row);
+    return std::ranges::any_of(
+        contract_.computed, [&](const auto& each) { return role_of_total(each.first, rows) != ColumnRole::kUnknown; });
   }
 
   void choose_mode() {
-    if (spec_.updates == false) reference_.key.clear();
-    if (spec_.updates == true) reference_.mode = Mode::kUpdates;
-    if (spec_.updates.has_value() || reference_.key.empty() || runs_.first.kind == Stream::Kind::kRows) return;
-    const bool agree = runs_agree();
-    const size_t keys = reference_.last_of_keys(first_).size();
-    if (agree && keys == first_.size()) {
-      reference_.mode = Mode::kOneForEach;
+    if (spec_.updates == false) contract_.key.clear();
+    if (spec_.updates == true) contract_.mode = Mode::kUpdates;
+    if (traced_) contract_.mode_source = TermSource::kProven;
+    if (spec_.updates.has_value()) contract_.mode_source = TermSource::kStated;
+    if (spec_.updates.has_value() || contract_.key.empty() || runs_.first.kind == Stream::Kind::kRows) return;
+    const size_t keys = contract_.last_of_keys(first_).size();
+    contract_.mode_source = TermSource::kProven;
+    if (!has_cache_ && keys == first_.size()) {
+      contract_.mode = Mode::kOneForEach;
       return;
     }
     std::set<Fields> identities;
-    for (const Row& row : first_) identities.insert(reference_.identity_of(row.fields));
-    const bool only_numbers_change = identities.size() == keys && !reference_.computed.empty();
-    reference_.only_grows = only_numbers_change && std::ranges::none_of(reference_.computed, [&](const auto& entry) {
-                              return trend_by_key(entry.first).falls;
-                            });
-    reference_.mode = Mode::kUpdates;
-    reference_.running_total = find_running_total(!agree);
-    const bool updates = agree ? reference_.only_grows && !reference_.running_total.empty()
-                               : (only_numbers_change || first_.size() != second_.size()) && runs_agree();
-    if (!updates) reference_.mode = Mode::kEvents;
+    for (const Row& row : first_) identities.insert(contract_.identity_of(row.fields));
+    const bool only_numbers_change = identities.size() == keys && !contract_.computed.empty();
+    const auto may_fall = [&](const auto& each) { return trend_by_key(each.first).falls; };
+    contract_.only_grows = only_numbers_change && std::ranges::none_of(contract_.computed, may_fall);
+    contract_.mode = Mode::kUpdates;
+    const std::string total = find_running_total(keys);
+    const auto is_state = [&](const auto& each) {
+      return each.second.source == TermSource::kProven || !may_fall(each);
+    };
+    const bool updates =
+        has_cache_ ? (only_numbers_change || first_.size() != second_.size()) && runs_agree()
+                   : only_numbers_change && !total.empty() && std::ranges::all_of(contract_.computed, is_state);
+    if (!updates) {
+      contract_.mode = Mode::kEvents;
+      if (!traced_ && !divides_input()) contract_.mode_source = TermSource::kGuessed;
+      return;
+    }
+    contract_.running_total = total;
+    contract_.shows_addends = !total.empty() && contract_.computed.at(total).certain() == ColumnRole::kSum &&
+                              first_.size() == runs_.input.size();
+    if (total.empty()) contract_.mode_source = TermSource::kGuessed;
+  }
+
+  /// They say what a difference means, and not whether results are updates.
+  void take_stated_roles() {
+    contract_.exact = spec_.exact;
+    for (const RoleKey& key : kRoleKeys)
+      for (const auto& [column, texts] : columns_)
+        if (is_listed(column, spec_.*key.columns) && can_be_computed(column) && !is_window(column) &&
+            (key.role != ColumnRole::kExact || contract_.computed.contains(column)))
+          contract_.computed[column] = {key.role, TermSource::kStated};
   }
 
   const ReferenceRuns& runs_;
   const OutputSpec& spec_;
   Reference reference_;
-  std::vector<Row> first_;
-  std::vector<Row> second_;
-  bool traced_ = false;  // each result names its input record
+  OutputContract& contract_ = reference_.contract;
+  InputTable table_{runs_.input};
+  std::array<std::vector<Row>, 2> rows_;
+  std::vector<Row>& first_ = rows_[0];
+  std::vector<Row>& second_ = rows_[1];
+  std::map<std::string, Texts> columns_;
+  AggregateProof proof_;
+  Texts picked_;                  // columns with only some of the input's numbers, which no proof explains
+  std::set<std::string> totals_;  // columns whose last values add up to the whole input
+  bool has_cache_ = false;        // the runs differ, which only their earlier updates may
+  bool traced_ = false;           // each result names its input record
 };
 
 }  // namespace

@@ -80,6 +80,7 @@ void ResultReader::find_key_field(const std::map<std::string, ColumnValues>& col
       key_field_ = column;
   for (const std::string& name : idempotency_headers(spec))
     if (columns.contains(header_field(name))) key_field_ = header_field(name);
+  guesses_key_ = guessed && !key_field_.empty() && !headers_.contains(key_field_);
   compares_key_ = is_listed(key_field_, spec.compare);
 }
 
@@ -90,7 +91,8 @@ void ResultReader::learn_masks(const std::map<std::string, ColumnValues>& column
   };
   for (const auto& [column, values] : columns) {
     if (is_stated(column) || column == key_field_ || values.first.empty() || values.second.empty()) continue;
-    ColumnMask own(column, values, runs.input, runs.header);
+    ColumnMask own(values, runs.input, runs.header);
+    if (own.may_follow_clock()) clock_columns_.insert(column);
     if (own.has_times())
       for (const std::string& name : fraction_columns(column))
         if (const auto fraction = columns.find(name);

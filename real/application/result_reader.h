@@ -52,9 +52,13 @@ class ResultReader {
   /// What is not compared, such as "`at` (a timestamp)" or "a timestamp in `message`".
   std::vector<std::string> omissions() const;
   const std::map<std::string, ColumnMask>& masks() const { return masks_; }
+  /// As ColumnMask::may_follow_clock().
+  bool may_follow_clock(const std::string& column) const { return clock_columns_.contains(column); }
   const Batching& batching() const { return batching_; }
   /// The field that holds it; "" if there is none.
   const std::string& idempotency_key() const { return key_field_; }
+  /// Whether only the name of a field of the body has made it the key.
+  bool guesses_idempotency_key() const { return guesses_key_; }
 
  private:
   Fields fields_in(const StoredRecord& record) const;
@@ -70,8 +74,10 @@ class ResultReader {
   std::set<std::string> headers_;                // the fields of those that are read
   std::map<std::string, std::string> left_out_;  // why, by column
   std::map<std::string, ColumnMask> masks_;
+  std::set<std::string> clock_columns_;
   Batching batching_;
   std::string key_field_;
+  bool guesses_key_ = false;
   bool compares_key_ = false;
   std::set<std::pair<Fields, std::string>> shared_keys_;  // results that shared a key with other calls without faults
 };

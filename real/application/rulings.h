@@ -20,6 +20,9 @@ struct Ruling {
   DamagedResult::Kind kind = DamagedResult::Kind::kWrong;
 };
 
+/// As Ruling::doubt, for differences that are right for updates and wrong for events, or the other way round.
+std::string events_or_updates_doubt(const OutputContract& contract);
+
 /// One for each kind that `found` has, into which they point.
 std::vector<Ruling> rulings_on(const JudgedOutput& output, const OutputComparison& found, const DeadLetters& letters,
                                bool caught_up);

@@ -56,17 +56,17 @@ class SightTest {
   /// The three positions may all miss the results that a later one replaces.
   std::optional<size_t> first_replaced() const {
     std::map<Fields, size_t> first;
-    for (size_t i = 0; i < rows_.size() && !reference_.key.empty(); ++i)
-      if (const auto [known, added] = first.try_emplace(reference_.key_of(rows_[i]->fields), i); !added)
+    for (size_t i = 0; i < rows_.size() && !contract_.key.empty(); ++i)
+      if (const auto [known, added] = first.try_emplace(contract_.key_of(rows_[i]->fields), i); !added)
         return known->second;
     return std::nullopt;
   }
 
   std::set<size_t> excerpt_around(size_t victim) const {
     std::set<size_t> places{victim - std::min<size_t>(victim, 1), victim, std::min(victim + 1, rows_.size() - 1)};
-    const Fields key = reference_.key_of(rows_[victim]->fields);
+    const Fields key = contract_.key_of(rows_[victim]->fields);
     const auto add_last_before = [&](size_t end) {
-      while (end > 0 && reference_.key_of(rows_[end - 1]->fields) != key) --end;
+      while (end > 0 && contract_.key_of(rows_[end - 1]->fields) != key) --end;
       if (end > 0) places.insert(end - 1);
     };
     add_last_before(victim);
@@ -86,7 +86,7 @@ class SightTest {
       std::vector<Row> copy = intact;
       change(copy, copy.begin() + at);
       const Effects effects = reference_.reader.effects_of(std::move(copy));
-      const OutputComparison found = compare_output(reference_, {wanted, effects}, input_);
+      const OutputComparison found = compare_output(contract_, {wanted, effects}, input_);
       return std::ranges::none_of(rulings_on(output_, found, {}, true),
                                   [&](const Ruling& ruling) { return ruling.weight >= least; });
     };
@@ -94,7 +94,7 @@ class SightTest {
     if (!repeated.idempotency_key.empty()) repeated.idempotency_key += " again";
     Unseen& unseen = is_replaced(wanted, *rows_[victim]) ? in_replaced_ : in_final_;
     unseen.loss |= goes_unseen(Ruling::Weight::kDoubt, [](auto& rows, auto row) { rows.erase(row); });
-    (reference_.mode == Reference::Mode::kUpdates ? in_replaced_ : unseen).copy |=
+    (contract_.mode == OutputContract::Mode::kUpdates ? in_replaced_ : unseen).copy |=
         goes_unseen(output_.exactly_once() ? Ruling::Weight::kDoubt : Ruling::Weight::kAllowed,
                     [&](auto& rows, auto row) { rows.insert(row + 1, repeated); });
     for (const std::string& path : fields_to_alter(repeated))
@@ -104,16 +104,20 @@ class SightTest {
 
   /// Whether only another result of its key counts, or an equal one would stand in for it.
   bool is_replaced(const std::vector<Row>& excerpt, const Row& victim) const {
-    if (reference_.mode != Reference::Mode::kUpdates) return false;
-    const Row* const last = reference_.last_of_keys(excerpt)[reference_.key_of(victim.fields)];
+    if (contract_.mode != OutputContract::Mode::kUpdates) return false;
+    const Row* const last = contract_.last_of_keys(excerpt)[contract_.key_of(victim.fields)];
     return last == nullptr || last->record != victim.record || last->item != victim.item || victim.deletes ||
            std::ranges::count(excerpt, victim.fields, &Row::fields) > 1;
+  }
+
+  bool may_have_any_value(const std::string& column) const {
+    return !output_.exactly_once() && is_listed(column, output_.spec.averages);
   }
 
   std::vector<std::string> fields_to_alter(const Row& row) {
     std::vector<std::string> paths;
     for (const auto& [path, value] : row.fields)
-      if (!reference_.reader.omits(column_of(path))) paths.push_back(path);
+      if (!reference_.reader.omits(column_of(path)) && !may_have_any_value(column_of(path))) paths.push_back(path);
     if (paths.size() <= kMostAlteredFields) return paths;
     std::rotate(paths.begin(), paths.begin() + static_cast<ptrdiff_t>(altered_ % paths.size()), paths.end());
     paths.resize(kMostAlteredFields);
@@ -136,23 +140,25 @@ class SightTest {
     if (const std::string words = damage_words(in_replaced_, false); !words.empty())
       unseen.push_back(words + " updates that leave it right");
     if (reference_.alike > 0) unseen.emplace_back("a loss that a duplicate of an equal result hides");
-    const auto may_be_higher = [](const auto& entry) { return entry.second.higher_is_replay; };
-    if (!output_.exactly_once() && std::ranges::any_of(reference_.computed, may_be_higher))
+    const auto may_be_higher = [](const auto& entry) { return entry.second.adds_up(); };
+    if (!output_.exactly_once() && std::ranges::any_of(contract_.computed, may_be_higher))
       unseen.emplace_back("a loss that a replay outweighs in a count");
     std::vector<std::string> fields = reference_.reader.omissions();
+    for (const std::string& column : output_.spec.averages)
+      if (may_have_any_value(column)) fields.push_back(fmt::format("`{}` (an average)", column));
     if (!fields.empty()) unseen.push_back("changes to " + either_of(std::move(fields)));
     return unseen;
   }
 
   std::string line() const {
-    const bool updates = reference_.mode == Reference::Mode::kUpdates;
+    const bool updates = contract_.mode == OutputContract::Mode::kUpdates;
     const std::vector<std::string> unseen = limits();
     const std::string seen = damage_words({in_final_.loss, in_final_.copy || updates, in_final_.change}, true);
     return fmt::format(
         "the comparison would detect {}{}{}",
         seen.empty() ? "no damage"
         : updates    ? fmt::format("whether the last value of a {} is {}",
-                                reference_.key.size() > 1 && !reference_.windows.empty() ? "window" : "key", seen)
+                                contract_.key.size() > 1 && !contract_.windows.empty() ? "window" : "key", seen)
                      : seen + " results",
         unseen.empty() ? "" : "; it cannot see ", fmt::join(unseen, ", nor "));
   }
@@ -175,17 +181,18 @@ class SightTest {
           "{} results went unseen in a damaged copy of its reference. List the fields that matter as `compare`, and "
           "the others as `ignore`",
           words);
-    if (damage_words(in_replaced_, false).empty() || output_.spec.updates == true || !reference_.running_total.empty())
+    if (damage_words(in_replaced_, false).empty() || output_.spec.updates == true || !contract_.running_total.empty())
       return {};
     return fmt::format(
         "the runs without faults agree only on the last result of each key, which has no count or sum that would show "
         "the loss of an earlier one. "
         "If a key has several windows, name the fields of one as `identity`; if only its last result counts, set {}",
-        reference_.updates_setting());
+        contract_.updates_setting());
   }
 
   const JudgedOutput& output_;
   const Reference& reference_;
+  const OutputContract& contract_ = reference_.contract;
   const InputIndex& input_;
   std::vector<const Row*> rows_;
   Unseen in_final_;

@@ -155,9 +155,10 @@ const OptionTable& output_options() {
        option("sums", &O::sums, "Fields that add up numbers that are never negative. They are judged like `counts`."),
        option("minimums", &O::minimums, "Fields that hold a minimum. No replay changes them."),
        option("maximums", &O::maximums, "Fields that hold a maximum. No replay changes them."),
-       option("averages", &O::averages,
-              "Fields that a replay can move either way, such as a mean, a median or a balance. At-least-once allows "
-              "any value of them after a replay."),
+       option(
+           "averages", &O::averages,
+           "Fields that a replay can move either way, such as a mean, a median or a balance. At-least-once then allows "
+           "any value."),
        option("exact", &O::exact,
               "Other fields that no replay changes, such as a price that is computed from one record."),
        option("dead_letters", &O::dead_letters,

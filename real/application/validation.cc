@@ -6,6 +6,8 @@
 #include <algorithm>
 #include <cctype>
 
+#include "real/application/contract.h"
+#include "real/application/known_failures.h"
 #include "real/application/request_input.h"
 #include "real/run/problems.h"
 #include "real/run/virtual_date.h"
@@ -54,6 +56,8 @@ class SpecReview {
     for (const InputSpec& input : spec_.inputs) check_input(input);
     for (const ServiceSpec& service : spec_.services) check_service(service);
     for (const OutputSpec& output : spec_.outputs) check_output(output);
+    for (const KnownFailureSpec& known : spec_.known_failures)
+      for (SpecMistake& mistake : known_failure_mistakes(known)) mistakes_.push_back(std::move(mistake));
     return std::move(mistakes_);
   }
 
@@ -178,6 +182,12 @@ class SpecReview {
     for (const std::string& name : output.ignore)
       if (std::ranges::count(output.compare, name) + std::ranges::count(output.identity, name) != 0)
         add(path, fmt::format("`ignore` leaves out '{}', which `compare` or `identity` needs", name));
+    std::set<std::string> with_role;
+    for (const RoleKey& role : kRoleKeys)
+      for (const std::string& name : output.*role.columns)
+        if (!with_role.insert(name).second || std::ranges::count(output.ignore, name) != 0)
+          add({"outputs", output.name, std::string(role.key)},
+              fmt::format("'{}' has another role, or is ignored", name), "list each field once");
     check_store(path, output);
   }
 

@@ -10,12 +10,15 @@
 
 #include "env/counted.h"
 #include "oracle/guarantee.h"
+#include "real/application/contract_terms.h"
 #include "real/application/failed_requests.h"
+#include "real/application/other_readings.h"
 #include "real/application/rulings.h"
 #include "real/application/sight.h"
 #include "real/application/store_coverage.h"
 #include "real/application/tracing.h"
 #include "real/cause/story.h"
+#include "real/judge/controls.h"
 
 namespace wavetank::real {
 namespace {
@@ -27,7 +30,9 @@ constexpr size_t kMostDescribedResults = 1000;
 class Verdicts {
  public:
   Verdicts(const Record& record, const OutputReview& review, bool caught_up, scenarios::RunResult& run)
-      : input_(review.input()),
+      : review_(review),
+        controls_(record.header.controls),
+        input_(review.input()),
         letters_(review.dead_letters()),
         requests_(record, review),
         last_failed_(record.last_failed_request()),
@@ -37,15 +42,16 @@ class Verdicts {
 
   void add(const JudgedOutput& output) {
     run_.counts.output_records += std::ranges::count(output.own.records, true, &StoredRecord::current);
+    if (run_.real) std::ranges::move(contract_terms(output, input_), std::back_inserter(run_.real->contract));
     if (!output.has_reference) {
       if (!output.dead_letters && !output.own.records.empty()) unknown_topics_.push_back(output.spec.name);
       return;
     }
-    const OutputComparison found =
-        compare_output(output.reference, {requests_.expected_of(output), output.effects, letters_.inputs}, input_);
+    const OutputComparison found = compare_output(
+        output.reference.contract, {requests_.expected_of(output), output.effects, letters_.inputs}, input_);
     add_finding(output, found);
     if (output.reference.doubt.empty() && !requests_.obscures(output))
-      judgement_.missing += found.lost.size() + found.lower.size() + found.changed.size();
+      judgement_.missing += found.lost.size() + found.lower.size() + found.impossible.size() + found.changed.size();
     if (output.dead_letters) return;
     add_times(output);
     std::ranges::move(traced_results(output, input_), std::back_inserter(judgement_.results));
@@ -100,8 +106,7 @@ class Verdicts {
       finding.waivers.push_back(fmt::format("{} cannot be judged: {}", name, sight.blind_spot));
     std::vector<std::string> parts;
     if (output.reference.doubt.empty() && output.own.unreadable.empty() && !requests_.obscures(output))
-      for (Ruling& ruling : rulings_on(output, found, letters_, caught_up_)) {
-        requests_.weigh(output, found, ruling);
+      for (const Ruling& ruling : weighed_rulings(output, found, finding)) {
         parts.push_back(fmt::format("{} {}", ruling.differences->size(), ruling.word));
         apply(ruling, output, finding);
       }
@@ -110,6 +115,28 @@ class Verdicts {
     if (parts.empty()) parts.emplace_back(sight.blind_spot.empty() ? "all as without faults" : "not judged");
     finding.summary += fmt::format("{}{}: {} expected, {}", finding.summary.empty() ? "" : "; ", name,
                                    quantity(found.expected, "result"), fmt::join(parts, ", "));
+  }
+
+  /// A violation becomes a doubt if a failed request, a guess or the timing of the input may explain it. A pass that
+  /// rests on a guess adds a waiver to `finding`.
+  std::vector<Ruling> weighed_rulings(const JudgedOutput& output, const OutputComparison& found,
+                                      Finding& finding) const {
+    std::vector<Ruling> rulings = rulings_on(output, found, letters_, caught_up_);
+    for (Ruling& ruling : rulings) requests_.weigh(output, found, ruling);
+    const std::string guess =
+        doubt_of_other_readings({output, found, rulings, letters_, requests_, caught_up_}, review_);
+    const std::string timing = timing_doubt(controls_, output.spec.name);
+    if (!guess.empty() && std::ranges::count(rulings, Ruling::Weight::kViolation, &Ruling::weight) == 0)
+      finding.waivers.push_back(fmt::format("{} may have damaged results, {}", output.spec.name, guess));
+    for (Ruling& ruling : rulings) {
+      // No timing makes an application write the very same result twice.
+      const bool has_copies = ruling.differences == &found.duplicated && found.copies > 0;
+      const std::string& doubt = !guess.empty() || has_copies ? guess : timing;
+      if (ruling.weight != Ruling::Weight::kViolation || doubt.empty()) continue;
+      ruling.weight = Ruling::Weight::kDoubt;
+      ruling.doubt = doubt;
+    }
+    return rulings;
   }
 
   void apply(const Ruling& ruling, const JudgedOutput& output, Finding& finding) {
@@ -135,7 +162,7 @@ class Verdicts {
   DamagedResult describe(const ResultDifference& difference, DamagedResult::Kind kind,
                          const JudgedOutput& output) const {
     const Reference& reference = output.reference;
-    Fields name = reference.identity_of(difference.fields);
+    Fields name = reference.contract.identity_of(difference.fields);
     // The Kafka key mostly repeats a field, and a call's address is the same for all results.
     std::erase_if(name, [&](const auto& field) {
       const auto repeats = [&](const auto& other) {
@@ -144,10 +171,10 @@ class Verdicts {
       return field.first == kKeyField
                  ? std::ranges::any_of(difference.fields, repeats)
                  : reference.reader.omits(column_of(field.first)) ||
-                       (is_within(field.first, "request") && !reference.identifying.contains(field.first));
+                       (is_within(field.first, "request") && !reference.contract.identifying.contains(field.first));
     });
     DamagedResult result{kind, output.spec.name, fields_text(name.empty() ? difference.fields : name),
-                         reference.inputs_of(difference.fields, input_)};
+                         reference.contract.inputs_of(difference.fields, input_)};
     if (difference.expected != nullptr) result.expected = *difference.expected;
     for (const StoredRecord* record : difference.found) result.found.push_back(*record);
     if (const std::string& field = reference.reader.idempotency_key(); difference.by_idempotency_key)
@@ -163,6 +190,10 @@ class Verdicts {
                       "but a higher count can hide a loss.",
                       output.spec.name, quantity(found.higher.size(), "result"),
                       found.higher.size() == 1 ? "is" : "are", found.higher.front().text));
+    if (!found.shifted.empty())
+      run_.caveats.push_back(fmt::format("{}: {} of `averages` differed, such as {}. That can hide a loss.",
+                                         output.spec.name, quantity(found.shifted.size(), "value"),
+                                         found.shifted.front().text));
     if (output.reference.alike > 0 && (replayed_ || !found.duplicated.empty()))
       finding.waivers.push_back(
           fmt::format("{} has {} that are equal to another, and a replay could hide a loss among them",
@@ -201,6 +232,8 @@ class Verdicts {
         output_times(output.reference, output.without_faults, output.reference.all, input_).results;
   }
 
+  const OutputReview& review_;
+  const std::vector<ControlRun>& controls_;
   const InputIndex& input_;
   DeadLetters letters_;
   FailedRequests requests_;
@@ -216,8 +249,8 @@ class Verdicts {
 
 std::string summary_of(const JudgedOutput& output) {
   const Reference& reference = output.reference;
-  const bool updates = reference.mode == Reference::Mode::kUpdates;
-  const bool windows = reference.key.size() > 1 && !reference.windows.empty();
+  const bool updates = reference.contract.mode == OutputContract::Mode::kUpdates;
+  const bool windows = reference.contract.key.size() > 1 && !reference.contract.windows.empty();
   return fmt::format("{}{}, {}{}", updates ? "the last value of " : "",
                      quantity(reference.expected.size(), !updates  ? "result"
                                                          : windows ? "window"
@@ -234,11 +267,12 @@ std::string summary_of(const JudgedOutput& output) {
 size_t row_limit_of(const JudgedOutput& output, const InputIndex& input, const Record& record) {
   const Reference& reference = output.reference;
   const size_t size = reference.expected.size();
-  if (output.spec.command.empty() || reference.mode == Reference::Mode::kUpdates || size == 0 || size % 10 != 0)
+  if (output.spec.command.empty() || reference.contract.mode == OutputContract::Mode::kUpdates || size == 0 ||
+      size % 10 != 0)
     return 0;
   size_t last = 0;
   for (size_t i = 0; i < size; ++i)
-    last = std::max(last, reference.cause_of(reference.all[i].fields, input).value_or(SIZE_MAX));
+    last = std::max(last, reference.contract.cause_of(reference.all[i].fields, input).value_or(SIZE_MAX));
   if (last == SIZE_MAX) return 0;
   const auto inputs_from = [&](size_t first) {
     return std::ranges::count(std::span(record.input).subspan(first), record.input[last].topic, &InputEntry::topic);
@@ -259,13 +293,32 @@ OutputJudgement judge_by_reference(const ApplicationSpec& spec, const Record& re
   return verdicts.finish(stores.doubt);
 }
 
+std::vector<std::string> changed_outputs(const ApplicationSpec& spec, const Record& record, bool caught_up) {
+  const OutputReview review(spec, record);
+  const FailedRequests requests(record, review);
+  std::vector<std::string> names;
+  for (const JudgedOutput& output : review.outputs()) {
+    if (!output.has_reference || !output.own.unreadable.empty() || requests.obscures(output)) continue;
+    const OutputComparison found =
+        compare_output(output.reference.contract, {requests.expected_of(output), output.effects}, review.input());
+    const auto is_change = [&](const Ruling& ruling) {
+      return ruling.weight == Ruling::Weight::kViolation ||
+             (ruling.weight == Ruling::Weight::kDoubt && ruling.differences == &found.changed);
+    };
+    if (std::ranges::any_of(rulings_on(output, found, {}, caught_up), is_change)) names.push_back(output.spec.name);
+  }
+  return names;
+}
+
 std::vector<LearntOutput> learnt_outputs(const ApplicationSpec& spec, const Record& record) {
   std::vector<LearntOutput> all;
   const OutputReview review(spec, record);
   for (const JudgedOutput& output : review.outputs()) {
     const Sight sight = test_sight(output, review.input());
-    all.push_back({output.spec, summary_of(output) + (sight.line.empty() ? "" : "; ") + sight.line, sight.blind_spot,
-                   output.dead_letters, row_limit_of(output, review.input(), record)});
+    all.push_back({with_contract(output, review.input()),
+                   summary_of(output) + (sight.line.empty() ? "" : "; ") + sight.line, sight.blind_spot,
+                   output.dead_letters, row_limit_of(output, review.input(), record),
+                   contract_terms(output, review.input())});
   }
   return all;
 }
@@ -279,12 +332,12 @@ std::optional<ReferenceOrigins> reference_origins(const ApplicationSpec& spec, c
     const auto output =
         std::ranges::find(review.outputs(), stream.name, [](const JudgedOutput& each) { return each.spec.name; });
     if (output == review.outputs().end()) continue;
-    if (output->reference.mode == Reference::Mode::kUpdates) return std::nullopt;
+    if (output->reference.contract.mode == OutputContract::Mode::kUpdates) return std::nullopt;
     for (const StoredRecord& each : stream.records) {
       std::set<std::optional<size_t>> causes;
       for (const Row& row : output->reference.reader.decode(each))
         causes.insert(output->dead_letters ? review.input().source_of(each, row.fields)
-                                           : output->reference.cause_of(row.fields, review.input()));
+                                           : output->reference.contract.cause_of(row.fields, review.input()));
       const std::optional<size_t> cause = causes.size() == 1 ? *causes.begin() : std::nullopt;
       if (!cause || !each.current) return std::nullopt;
       const InputEntry& input = record.input[*cause];

@@ -14,13 +14,17 @@ namespace wavetank::real {
 OutputJudgement judge_by_reference(const ApplicationSpec& spec, const Record& record, bool caught_up,
                                    scenarios::RunResult& run);
 
+/// The outputs that differ from their reference in a way that their guarantee may not allow.
+std::vector<std::string> changed_outputs(const ApplicationSpec& spec, const Record& record, bool caught_up);
+
 /// What the references of a record show of one output.
 struct LearntOutput {
-  OutputSpec spec;      ///< with its guarantee, but no guess: a scenario would turn that into a statement
+  OutputSpec spec;      ///< as with_contract()
   std::string summary;  ///< "200 results, at least once; the comparison sees …"
   std::string doubt;    ///< "": it can be judged
   bool dead_letters = false;
   size_t row_limit = 0;  ///< at which its command seems to cut it off; 0: none
+  std::vector<scenarios::ContractTerm> contract = {};
 };
 std::vector<LearntOutput> learnt_outputs(const ApplicationSpec& spec, const Record& record);
 

@@ -16,6 +16,7 @@
 #include "real/cause/cause.h"
 #include "real/judge/account.h"
 #include "real/judge/client_facts.h"
+#include "real/judge/controls.h"
 #include "real/judge/flink_account.h"
 #include "real/judge/strict.h"
 #include "real/judge/unknown_calls.h"
@@ -325,7 +326,7 @@ scenarios::RunResult judge(const OutputJudge& experiment, const Record& record) 
   doubt_unknown_calls(record, run);
   describe_flink_job(record, run);
   if (!header.digest.empty()) note_virtual_time(scenario, record, run);
-  run.outcome = scenarios::outcome_of(run.findings);
+  conclude_with_controls(header.controls, run);
   return run;
 }
 

@@ -252,7 +252,7 @@ struct ControlRun {
   BOOST_DESCRIBE_NESTED_ENUM(Kind, kBurst, kSlowInput, kReplay)
   Kind kind = Kind::kBurst;
   bool passed = false;
-  std::string note = {};  ///< of a replay that differed: how
+  std::string note = {};  ///< how a replay differed; otherwise the output that changed, or "" for any
 };
 
 /// What the run was. The file has it on its first line.

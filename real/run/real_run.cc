@@ -14,6 +14,28 @@
 #include "scenarios/suite/pool.h"
 
 namespace wavetank::real {
+namespace {
+
+/// What a result says of how its run was made, which the record does not hold.
+void keep_circumstances(const scenarios::RunResult& earlier, scenarios::RunResult& run) {
+  run.scenario = earlier.scenario;
+  run.wall_time = earlier.wall_time;
+  run.shrunk = earlier.shrunk;
+  if (!run.real || !earlier.real) return;
+  run.real->record = earlier.real->record;
+  run.real->host = earlier.real->host;
+  run.real->minimal_environment = earlier.real->minimal_environment;
+  run.real->repeats = earlier.real->repeats;
+  run.real->failed_repeats = earlier.real->failed_repeats;
+}
+
+std::string difference_of_replay(const supervisor::Trace& trace, const supervisor::Trace& replay) {
+  const std::string difference = trace.steps.empty() ? "" : supervisor::first_difference(trace, replay);
+  return difference.empty() ? "its replay differed, and --check-determinism 100% shows where"
+                            : "its replay differed at " + difference;
+}
+
+}  // namespace
 
 RealOutcome run_real(const Experiment& experiment, uint64_t seed, const RealOptions& options) {
   const scenarios::Scenario& scenario = experiment.scenario();
@@ -58,30 +80,35 @@ RealOutcome run_real(const Experiment& experiment, uint64_t seed, const RealOpti
   return outcome;
 }
 
+void add_control(const Experiment& experiment, const ControlRun& control, scenarios::RunResult& run, Record& record) {
+  std::vector<ControlRun>& controls = record.header.controls;
+  if (control.kind == ControlRun::Kind::kReplay)
+    std::erase_if(controls, [&](const ControlRun& each) { return each.kind == control.kind; });
+  controls.push_back(control);
+  const scenarios::RunResult earlier = std::exchange(run, judge(experiment, record));
+  keep_circumstances(earlier, run);
+  if (run.real && !run.real->record.empty() && !write_record(run.real->record, record)) run.real->record.clear();
+}
+
 void check_exactness(const Experiment& experiment, RealOptions options, const supervisor::Trace& trace,
-                     scenarios::RunResult& run) {
-  if (!run.real || !run.real->deterministic) return;
+                     scenarios::RunResult& run, std::optional<Record>& record) {
+  if (!run.real || !run.real->deterministic || !record) return;
   options.progress("replaying the run, to check that it repeats exactly");
   options.progress = RealOptions().progress;
   options.keep.clear();
   options.minimal_environment = run.real->minimal_environment;
-  const RealOutcome again = run_real(experiment, run.seed, options);
+  RealOutcome again = run_real(experiment, run.seed, options);
   run.real->host =
       host_facts({experiment.setup(), options.kafka}, !run.real->minimal_environment, again.trace.host_files);
-  run.real->exact =
-      again.result.digest == run.digest && again.result.outcome == run.outcome &&
-      std::ranges::equal(again.result.findings, run.findings, {}, &Finding::violations, &Finding::violations);
-  if (run.real->exact) return;
-  const std::string difference = trace.steps.empty() ? "" : supervisor::first_difference(trace, again.trace);
-  const std::string text = fmt::format(
-      "This run is not exact: {}. A program may read something that the seed does not decide, such as a file that an "
-      "earlier run wrote.",
-      !again.record        ? "its replay ended without a result"
-      : difference.empty() ? "its replay differed, and --check-determinism 100% shows where"
-                           : "its replay differed at " + difference);
-  if (run.outcome != scenarios::Outcome::kHeld) return run.caveats.push_back(text);
-  run.outcome = scenarios::Outcome::kNondeterministic;
-  run.trouble = text + "\n";
+  ControlRun replay{ControlRun::Kind::kReplay, false, "its replay ended without a result"};
+  if (again.record) {
+    again.record->header.controls = record->header.controls;
+    const scenarios::RunResult repeated = judge(experiment, *again.record);
+    replay.passed = repeated.digest == run.digest && repeated.outcome == run.outcome &&
+                    std::ranges::equal(repeated.findings, run.findings, {}, &Finding::violations, &Finding::violations);
+    replay.note = replay.passed ? "" : difference_of_replay(trace, again.trace);
+  }
+  add_control(experiment, replay, run, *record);
 }
 
 }  // namespace wavetank::real

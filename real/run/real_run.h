@@ -18,9 +18,11 @@ struct RealOutcome {
 /// The experiment must have no problems(). With RealOptions::keep, the run's folder gets the record too.
 RealOutcome run_real(const Experiment& experiment, uint64_t seed, const RealOptions& options);
 
-/// Repeats a run that was made in virtual time, and notes in its result whether it is exact. A run that had passed and
-/// does not repeat becomes nondeterministic.
+/// Stores what a further run has shown in the record, and judges the record again. A replay replaces an earlier one.
+void add_control(const Experiment& experiment, const ControlRun& control, scenarios::RunResult& run, Record& record);
+
+/// Repeats a run that was made in virtual time, and adds that as a control run. Any other run stays as it is.
 void check_exactness(const Experiment& experiment, RealOptions options, const supervisor::Trace& trace,
-                     scenarios::RunResult& run);
+                     scenarios::RunResult& run, std::optional<Record>& record);
 
 }  // namespace wavetank::real

@@ -36,7 +36,8 @@ void Agenda::note(TrialOutcome outcome) {
   outcomes_.at(outcome.trial) = std::move(outcome);
 }
 
-void Agenda::conclude(size_t index, State state, std::string reason) {
+void Agenda::conclude(size_t index, State state, std::string reason, std::vector<scenarios::KnownFailure> known) {
+  outcomes_[index].known = std::move(known);
   outcomes_[index].state = state;
   outcomes_[index].reason = std::move(reason);
 }
@@ -87,8 +88,8 @@ scenarios::RealSearch Agenda::summary() const {
   scenarios::RealSearch search{.orders = orders_.size()};
   for (size_t i = 0; i < trials_.size(); ++i)
     if (const TrialOutcome& outcome = outcomes_[i]; i < standard_ || outcome.state != State::kNotTried)
-      search.faults.push_back(
-          {trials_[i].group, trials_[i].description, outcome.state, i < standard_, outcome.reason, outcome.exits});
+      search.faults.push_back({trials_[i].group, trials_[i].description, outcome.state, i < standard_, outcome.reason,
+                               outcome.exits, outcome.known});
   for (const std::string& description : failed_earlier_) {
     auto fault = std::ranges::find(search.faults, description, &scenarios::SearchedFault::description);
     if (fault == search.faults.end())

@@ -21,7 +21,7 @@ class Agenda {
   /// Takes over what earlier searches have settled. A fault that failed there is tried again, and cannot pass.
   void resume(const std::vector<scenarios::SearchedFault>& earlier);
   void note(TrialOutcome outcome);
-  void conclude(size_t index, State state, std::string reason);
+  void conclude(size_t index, State state, std::string reason, std::vector<scenarios::KnownFailure> known = {});
   /// Whether two restarts have not provoked the step of this trial, and none has.
   bool is_pointless(size_t index) const;
   /// Trials that have shown rare orders of requests are the most likely to be combined with another.

@@ -13,6 +13,7 @@
 #include "real/run/finish.h"
 #include "real/run/machines.h"
 #include "real/search/shortcuts.h"
+#include "real/search/trial_verdict.h"
 
 namespace wavetank::real {
 namespace {
@@ -116,8 +117,20 @@ class Campaign {
     return std::ranges::none_of(record().streams, can_change) && damage_so_far().value_or(Finding()).doubled > 0;
   }
 
+  /// A known failure needs no confirmation, because it fails nothing.
+  void accept_if_known(TrialOutcome& outcome) {
+    const ApplicationSpec* const spec = application_of(made_.scenario);
+    if (spec == nullptr || spec->known_failures.empty()) return;
+    scenarios::RunResult run = judge(experiment_, record_so_far());
+    accept_known_failures(made_.scenario, faults_of_trial(trials_[outcome.trial]), run);
+    const std::optional<uint32_t> most_exits = context_.subject.scenario.expect.exits;
+    if (run.real && !run.real->known.empty() && outcome.exits.size() <= most_exits.value_or(UINT32_MAX))
+      verdict_of_run(made_.scenario, run).enter_into(outcome);
+  }
+
   /// Damage or a stall is reported at once as a candidate, and again if the end of the run proves it.
   void report(TrialOutcome outcome) {
+    if (outcome.state == State::kFailed) accept_if_known(outcome);
     if (outcome.state != State::kFailed) return context_.board.report(token_, outcome);
     const bool kept = context_.spool.add(outcome.trial, record_so_far()).has_value();
     outcome.proven = kept && !shortcuts_.any_taken() && has_lasting_duplicates();
@@ -327,13 +340,7 @@ class Campaign {
     const std::optional<Finding> damage =
         obstacle && record().ending.survey.input_complete ? damage_so_far() : std::nullopt;
     outcome.stuck = obstacle && !damage;
-    std::tie(outcome.state, outcome.reason) =
-        damage                           ? std::pair(State::kFailed, damage->invariant + ": " + damage->summary)
-        : obstacle && obstacle->of_kafka ? std::pair(State::kDoubtful, obstacle->outage() + ": " + obstacle->text)
-        : obstacle                 ? std::pair(State::kFailed, "the application did not catch up: " + obstacle->text)
-        : !found.violation.empty() ? std::pair(State::kFailed, found.violation)
-        : !found.doubt.empty()     ? std::pair(State::kDoubtful, found.doubt)
-                                   : std::pair(State::kPassed, std::string());
+    verdict_in_campaign(found, obstacle, damage).enter_into(outcome);
   }
 
   /// Brings back a broker that a trial has left down. False if its replicas do not catch up.

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "real/cause/known_patterns.h"
 #include "real/judge/judge.h"
 #include "real/search/campaign.h"
 #include "real/search/flink_set.h"
@@ -30,7 +31,9 @@ void Candidates::add(size_t trial) {
   if (!context_.agenda.outcome(trial).proven || entry->is_confirmed() || has_enough()) return;
   take_witness(*entry, trial);
   if (entry->witness) announce(context_.agenda.trials()[trial]);
-  if (!entry->witness || is_worth_repeating(context_.subject, context_.agenda.trials()[trial])) return;
+  const bool settled = entry->witness ? !is_worth_repeating(context_.subject, context_.agenda.trials()[trial])
+                                      : entry->known.has_value();
+  if (!settled) return;
   end(*entry);
   entries_.erase(entry);
 }
@@ -107,8 +110,10 @@ void Candidates::take_attempt(Entry& entry, const scenarios::ChildEnding& ending
   const scenarios::RunResult died = set_up_failure(entry.confirmation->plan(attempt.plan).scenario, attempt.seed,
                                                    {ErrorCode::kInputOutput, ending.trouble});
   const bool known = entry.is_confirmed();
-  entry.confirmation->finish(attempt, decode<scenarios::RunResult>(ending.answer).value_or(died),
-                             scenarios::wall_clock() + ending.wall_time < context_.settings.deadline);
+  scenarios::RunResult run = decode<scenarios::RunResult>(ending.answer).value_or(died);
+  note_if_known(entry, entry.confirmation->plan(attempt.plan).scenario, run);
+  const bool has_time = scenarios::wall_clock() + ending.wall_time < context_.settings.deadline;
+  entry.confirmation->finish(attempt, std::move(run), has_time && (entry.is_confirmed() || !entry.known));
   const Confirmation::Plan& plan = entry.confirmation->plan(attempt.plan);
   if (!entry.is_confirmed() && has_failed(plan.runs.back())) take_witness(entry, ending.token);
   if (!known && entry.is_confirmed()) announce(plan.trial);
@@ -123,12 +128,33 @@ void Candidates::take_witness(Entry& entry, uint64_t key) {
   found.run = outcome.position < 0 ? judge(*context_.settings.experiment_of(found.scenario), *record)
                                    : judge_campaign(context_, trial.shape, *record);
   found.run.scenario = found.scenario.name;
-  if (found.run.real && found.run.real->cause && !trial.limit.empty())
-    found.run.real->cause->story += found.run.real->cause->pattern == "job-failed"
-                                        ? " The setting that limits the outage is restart-strategy."
-                                        : " " + trial.limit;
+  found.trial = trial;
+  note_if_known(entry, found.scenario, found.run);
   found.record = std::move(*record);
   if (has_failed(found.run)) entry.witness = std::move(found);
+}
+
+void Candidates::note_if_known(Entry& entry, const scenarios::Scenario& scenario, scenarios::RunResult& run) const {
+  accept_known_failures(scenario, faults_of_trial(context_.agenda.trials()[entry.trial]), run);
+  if (run.real && !run.real->known.empty()) entry.known = verdict_of_run(scenario, run);
+}
+
+/// A candidate's record can be too short to show its cause. If it does show one that is not accepted, repetitions with
+/// a known failure do not explain it.
+bool Candidates::has_other_cause(const Entry& entry) const {
+  const Result<Record> record = context_.spool.find(entry.trial);
+  if (!record) return false;
+  const Trial& trial = context_.agenda.trials()[entry.trial];
+  scenarios::RunResult run = judge_campaign(context_, trial.shape, *record);
+  if (!run.real) return false;
+  std::erase_if(run.real->causes,
+                [](const scenarios::FailureCause& cause) { return cause.pattern == kUnknownCause.name; });
+  std::erase_if(run.findings, [&](const Finding& finding) {
+    const auto explains = [&](const auto& cause) { return std::ranges::count(cause.checks, finding.invariant) != 0; };
+    return std::ranges::none_of(run.real->causes, explains);
+  });
+  accept_known_failures(context_.subject.scenario, faults_of_trial(trial), run);
+  return !run.real->acceptance.empty();
 }
 
 void Candidates::announce(const Trial& trial) {
@@ -147,6 +173,8 @@ void Candidates::end(Entry& entry) {
   else if (entry.witness)
     keep_witness(entry, *entry.witness);
   if (entry.is_confirmed()) return context_.agenda.conclude(entry.trial, kFailed, reason);
+  if (entry.known && !has_other_cause(entry))
+    return context_.agenda.conclude(entry.trial, entry.known->state, entry.known->reason, entry.known->known);
   std::string sequel = "the search ended before that was confirmed";
   if (entry.confirmation && entry.confirmation->is_done()) {
     const auto [held, runs] = entry.confirmation->passed_runs();
@@ -177,6 +205,7 @@ void Candidates::keep_failure(const Entry& entry, const Confirmation::Plan& plan
   if (found.run.real)
     std::tie(found.run.real->repeats, found.run.real->failed_repeats) =
         std::pair(static_cast<uint32_t>(plan.runs.size()), plan.failures());
+  found.trial = context_.agenda.trials()[entry.trial];
   found.run.shrunk = entry.confirmation->shrunk();
   for (const auto& [token, attempt] : entry.attempts)
     if (&entry.confirmation->plan(attempt.plan) == &plan && attempt.seed == found.run.seed)

@@ -8,6 +8,7 @@
 
 #include "real/search/confirmation.h"
 #include "real/search/context.h"
+#include "real/search/trial_verdict.h"
 
 namespace wavetank::real {
 
@@ -37,6 +38,7 @@ class Candidates {
     std::map<uint64_t, Confirmation::Attempt> attempts = {};  // by token
     /// A failure without shortcuts that no scenario of the confirmation has shown.
     std::optional<FoundFailure> witness = {};
+    std::optional<TrialVerdict> known = {};  ///< of a run of it that has failed as the scenario accepts
 
     bool is_confirmed() const { return witness || failed_plan() != nullptr; }
     const Confirmation::Plan* failed_plan() const { return confirmation ? confirmation->failed_plan() : nullptr; }
@@ -47,6 +49,8 @@ class Candidates {
   void start_attempts(Entry& entry);
   void take_attempt(Entry& entry, const scenarios::ChildEnding& ending);
   void take_witness(Entry& entry, uint64_t key);
+  void note_if_known(Entry& entry, const scenarios::Scenario& scenario, scenarios::RunResult& run) const;
+  bool has_other_cause(const Entry& entry) const;
   void announce(const Trial& trial);
   void keep_witness(const Entry& entry, FoundFailure witness);
   void end(Entry& entry);

@@ -41,7 +41,8 @@ std::vector<Trial> smaller_trials(const Trial& trial) {
 }  // namespace
 
 bool has_failed(const scenarios::RunResult& run) {
-  return run.outcome == scenarios::Outcome::kViolated || run.outcome == scenarios::Outcome::kNotConverged;
+  const bool known = run.real && !run.real->known.empty();
+  return !known && (run.outcome == scenarios::Outcome::kViolated || run.outcome == scenarios::Outcome::kNotConverged);
 }
 
 bool fails_alike(const scenarios::RunResult& one, const scenarios::RunResult& other) {

@@ -11,6 +11,7 @@
 
 namespace wavetank::real {
 
+/// A known failure does not count.
 bool has_failed(const scenarios::RunResult& run);
 /// By the same checks, and with the same cause.
 bool fails_alike(const scenarios::RunResult& one, const scenarios::RunResult& other);

@@ -45,7 +45,8 @@ std::string try_seeds(FoundFailure& failure, const Experiment& experiment, const
     if (!pool.full())
       pool.start(++seed, [&] {
         RealOutcome made = run_real(experiment, seed, options);
-        if (is_same_failure(made.result, failure.run)) check_exactness(experiment, options, {}, made.result);
+        if (is_same_failure(made.result, failure.run))
+          check_exactness(experiment, options, {}, made.result, made.record);
         return encode(SeededRun{std::move(made.result), std::move(made.record)});
       });
     for (const scenarios::ChildEnding& ending : pool.wait(100_ms)) {
@@ -73,17 +74,21 @@ bool adopt_minimal_run(const Experiment& experiment, RealOptions options, scenar
   if (!run.real || !run.real->deterministic || run.real->minimal_environment || options.kafka.java.empty() ||
       experiment.setup().flink)
     return false;
+  const RealOptions own_options = options;
   options.progress("running it again with a minimal environment, so that its reproducer is exact for other users too");
   options.progress = RealOptions().progress;
   options.deterministic = options.minimal_environment = true;
   options.platform = in_virtual_time;
   RealOutcome made = run_real(experiment, run.seed, options);
-  if (made.record && is_same_failure(made.result, run)) check_exactness(experiment, options, {}, made.result);
+  if (made.record && record) made.record->header.controls = record->header.controls;
+  if (made.record && is_same_failure(made.result, run))
+    check_exactness(experiment, options, {}, made.result, made.record);
   if (!made.result.real || !made.result.real->exact) {
+    if (!run.real->exact) check_exactness(experiment, own_options, {}, run, record);
     run.caveats.emplace_back(
         "This seed does not fail alike in a minimal environment, so its reproducer is exact only with your user, paths "
         "and environment variables.");
-    return false;
+    return true;
   }
   made.result.scenario = run.scenario;
   made.result.real->repeats = run.real->repeats;
@@ -100,7 +105,7 @@ void give_exact_seed(FoundFailure& failure, const SearchSettings& settings) {
   const std::unique_ptr<Experiment> experiment = settings.experiment_of(failure.scenario);
   if (adopt_minimal_run(*experiment, options, failure.run, failure.record)) return;
   if (failure.run.real && failure.run.real->deterministic)
-    return check_exactness(*experiment, options, {}, failure.run);
+    return check_exactness(*experiment, options, {}, failure.run, failure.record);
   if (options.deterministic)
     failure.run.caveats.emplace_back(
         "This run with several faults was in virtual time. It was not replayed, so it is not exact, and its times are "

@@ -10,7 +10,7 @@ namespace wavetank::real {
 void give_exact_seed(FoundFailure& failure, const SearchSettings& settings);
 
 /// Repeats a run that has failed in virtual time with a minimal environment. If that fails alike and exactly, it
-/// replaces the run and its record, and the result is true.
+/// replaces the run and its record, and otherwise the run itself is replayed. False if the run is not suited to that.
 bool adopt_minimal_run(const Experiment& experiment, RealOptions options, scenarios::RunResult& run,
                        std::optional<Record>& record);
 

@@ -26,6 +26,7 @@ constexpr std::string_view kProgressTitle = "# The progress of `wavetank test --
 constexpr std::pair<std::string_view, scenarios::SearchedFault::State> kProgressStates[] = {
     {"passed", scenarios::SearchedFault::State::kPassed},
     {"no-effect", scenarios::SearchedFault::State::kNoEffect},
+    {"known", scenarios::SearchedFault::State::kKnown},
     {"failed", scenarios::SearchedFault::State::kFailed}};
 
 /// Source, compiled code or configuration. JSON and XML count only by name, because reports are written in them.
@@ -216,7 +217,8 @@ Result<void> ProgressFile::add(const std::string& fingerprint, const scenarios::
   // After a pass, the next search begins anew, so that a file in a CI cache cannot stand in for all later tests.
   if (std::ranges::all_of(search.faults, [](const scenarios::SearchedFault& fault) {
         return fault.state == scenarios::SearchedFault::State::kPassed ||
-               fault.state == scenarios::SearchedFault::State::kNoEffect;
+               fault.state == scenarios::SearchedFault::State::kNoEffect ||
+               fault.state == scenarios::SearchedFault::State::kKnown;
       }))
     std::erase_if(lines_, [&](const std::string& line) { return line.starts_with(fingerprint); });
   return io::write_file(path_, fmt::format("{}\n{}\n", kProgressTitle, fmt::join(lines_, "\n")));

@@ -15,10 +15,11 @@
 #include "real/judge/judge.h"
 #include "real/search/campaign.h"
 #include "real/search/candidates.h"
+#include "real/search/control_runs.h"
 #include "real/search/flink_set.h"
 #include "real/search/limits.h"
 #include "real/search/outages.h"
-#include "real/search/processing_time.h"
+#include "real/search/trial_verdict.h"
 #include "scenarios/suite/pool.h"
 
 namespace wavetank::real {
@@ -68,12 +69,6 @@ std::vector<Trial> trials_of_shard(std::vector<Trial> all, const SearchSettings&
   for (Trial& trial : all)
     if (number++ % settings.shards == settings.shard - 1) own.push_back(std::move(trial));
   return own;
-}
-
-std::string allowed_duplicates_text(const scenarios::RunResult& run) {
-  uint64_t duplicates = 0;
-  for (const Finding& finding : run.findings) duplicates += finding.doubled;
-  return duplicates == 0 ? "" : quantity(duplicates, "duplicate") + ", as at-least-once allows";
 }
 
 class Search {
@@ -233,61 +228,32 @@ class Search {
     const scenarios::Scenario scenario = scenario_with(subject_, trial, outcome.length);
     RealOutcome run = run_real(*settings_.experiment_of(scenario), settings_.seed + tries, options_);
     if (!run.record || !run.result.real) return run.result.trouble.substr(0, run.result.trouble.find('\n'));
-    doubt_processing_time(scenario,
-                          {.experiment_of = settings_.experiment_of,
-                           .tell = [&](const std::string& line) { context_.tell(line); },
-                           .options = options_},
-                          run.result);
-    const scenarios::ScenarioResult judged = judge_real(scenario, {&run.result}, true);
-    const auto violated = std::ranges::find(run.result.findings, Verdict::kViolated, &Finding::verdict);
-    outcome.state = judged.failing > 0                                                    ? State::kFailed
-                    : std::ranges::any_of(judged.faults, &scenarios::FaultTally::vacuous) ? State::kNoEffect
-                    : judged.reasons.empty()                                              ? State::kPassed
-                                                                                          : State::kDoubtful;
-    outcome.reason = violated != run.result.findings.end() ? violated->invariant + ": " + violated->summary
-                     : judged.reasons.empty()              ? ""
-                                                           : judged.reasons.front();
-    outcome.proven =
-        outcome.state == State::kFailed && std::ranges::any_of(run.result.findings, [](const Finding& each) {
-          return each.verdict == Verdict::kViolated && each.invariant != "convergence" && each.invariant != "exits";
-        });
-    if (outcome.state == State::kFailed && trial.outage > 0_s) attribute_to_outage(scenario, run.result, outcome);
-    if (is_flink_job(subject_) && outcome.state == State::kFailed) {
-      outcome.proven |= options_.deterministic;  // no busy machine can have caused a stall
+    SearchSettings control = settings_;
+    control.options = options_;
+    control.tell = [&](const std::string& line) { context_.tell(line); };
+    control_processing_time(scenario, control, run);
+    if (trial.outage > 0_s) control_long_outage(subject_, scenario, control, run);
+    accept_known_failures(scenario, faults_of_trial(trial), run.result);
+    verdict_of_run(scenario, run.result).enter_into(outcome);
+    if (outcome.state == State::kFailed) {
+      // A busy machine can cause a stall or an exit, but not in virtual time, which a long outage always has.
+      const auto is_damage = [](const std::string& check) { return check != "convergence" && check != "exits"; };
+      outcome.proven = std::ranges::any_of(scenarios::violated_by(run.result), is_damage) || trial.outage > 0_s ||
+                       (is_flink_job(subject_) && options_.deterministic);
     } else if (const auto missed = is_flink_job(subject_) ? missed_moment(*run.record) : std::nullopt;
-               missed && outcome.state != State::kDoubtful) {
+               missed && outcome.state != State::kDoubtful && outcome.state != State::kKnown) {
       if (missed->by_luck && tries + 1 < kTriesOfMoment) {
         context_.tell(fmt::format("Again with another seed: {} ({}).", trial.description, missed->reason));
         return single_run(token, index, tries + 1);
       }
       outcome.state = missed->state;
-      outcome.reason = missed->reason;
+      if (missed->state != State::kPassed) outcome.reason = missed->reason;
     }
-    if (outcome.state == State::kPassed) outcome.reason = allowed_duplicates_text(run.result);
-    outcome.exits = run.result.real->exits;
+    outcome.exits = run.result.real.value_or(scenarios::RealRun()).exits;
     outcome.orders = orders_in(*run.record, Time{});
     if (outcome.state == State::kFailed) std::ignore = context_.spool.add(index, *run.record);
     board_.report(token, outcome);
     return {};
-  }
-
-  /// The input of a long outage is far slower than that of the reference, which alone can change windows or let state
-  /// expire. Unless the requests prove that a write was lost, the same run must therefore pass without the fault.
-  void attribute_to_outage(scenarios::Scenario scenario, const scenarios::RunResult& run, TrialOutcome& outcome) const {
-    const std::string pattern = run.real && run.real->cause ? run.real->cause->pattern : "";
-    scenario.faults = {};
-    if (subject_.keeps_rate)
-      outcome.proven = is_flink_job(subject_) || (run.outcome != scenarios::Outcome::kNotConverged &&
-                                                  pattern != "unknown" && !pattern.ends_with("-state"));
-    else
-      outcome.proven = pattern == "ignored-send-failure" ||
-                       run_real(*settings_.experiment_of(scenario), settings_.seed, options_).result.outcome ==
-                           scenarios::Outcome::kHeld;
-    if (outcome.proven) return;
-    outcome.state = State::kDoubtful;
-    outcome.reason += subject_.keeps_rate ? ", but the results may depend on when the input is processed"
-                                          : ", but so slow an input does not pass without the fault either";
-    outcome.reason += "; --longest-outage 0s leaves such faults out";
   }
 
   void take_report(uint64_t token, TrialOutcome outcome) {
@@ -307,6 +273,9 @@ class Search {
     if (state == State::kNotTried || agenda_.outcome(index).state == State::kFailed) return;
     // A candidate counts as untried until its confirmation has ended.
     if (state == State::kFailed) outcome.state = State::kNotTried;
+    if (state == State::kKnown)
+      context_.tell(
+          fmt::format("Known failure: {} ({}).", agenda_.trials()[index].description, outcome.known.at(0).name));
     agenda_.note(std::move(outcome));
     if (state == State::kFailed) candidates_.add(index);
     for (size_t other = 0; state == State::kNoEffect && other < agenda_.standard_count(); ++other)
@@ -451,6 +420,7 @@ Result<SearchResult> search_for_failure(const SearchSubject& subject, SearchSett
                   [&](const scenarios::SearchedFault& each) { return each.description == outage.description; });
     summary.faults.push_back(outage);
   }
+  summary.known_not_seen = known_failures_not_seen(subject.scenario, context->agenda.trials(), summary.faults);
   std::ranges::move(untried_outages(subject, settings.longest_outage, settings.options.deterministic),
                     std::back_inserter(summary.limits));
   std::ranges::move(limits_of(context->subject, context->options, settings.longest_error),

@@ -35,6 +35,7 @@ struct FoundFailure {
   scenarios::Scenario scenario;
   scenarios::RunResult run;  ///< the first of it that failed
   std::optional<Record> record = {};
+  Trial trial = {};  ///< as the search had it, before any shrinking
 };
 
 struct SearchResult {

@@ -47,9 +47,10 @@ struct TrialOutcome {
   bool ran_dry = false;  ///< the input ended too soon or an earlier request had failed, so the trial is kNotTried
   bool proven = false;   ///< its run took no shortcut, and ended stuck or with damaged output
   int32_t position = 0;  ///< the millionths of the input that its campaign had sent before it; -1: it ran alone
+  std::vector<scenarios::KnownFailure> known = {};
 };
 BOOST_DESCRIBE_STRUCT(TrialOutcome, (),
-                      (trial, state, reason, stuck, length, previous, exits, orders, ran_dry, proven, position))
+                      (trial, state, reason, stuck, length, previous, exits, orders, ran_dry, proven, position, known))
 
 /// `faults` as they are if their trial begins at `start`, with `prefix` before their ids.
 std::vector<faults::Fault> shifted(std::vector<faults::Fault> faults, Duration start, const std::string& prefix = {});

@@ -140,7 +140,8 @@ class ScenarioCases {
     using enum scenarios::SearchedFault::State;
     const pugi::xml_node test = add_case(fault.description);
     if (fault.state == kPassed) return;
-    if (fault.state == kNotTried || fault.state == kNoEffect) return skip(test, state_text(fault));
+    if (fault.state == kNotTried || fault.state == kNoEffect || fault.state == kKnown)
+      return skip(test, state_text(fault));
     const bool failed = fault.state == kFailed;
     ++(failed ? tally_.failures : tally_.errors);
     add_problem(test, failed ? "failure" : "error", failed ? "failed" : "inconclusive", fault.reason,
@@ -152,6 +153,7 @@ class ScenarioCases {
     pugi::xml_node test = add_case(simulated ? fmt::format("seed {}", run.seed) : "verify", run.wall_time);
     if (const std::string remarks = remarks_on(suite_, run); !remarks.empty())
       test.append_child("system-out").text().set(escape::xml_characters(remarks).c_str());
+    if (run.real && !run.real->known.empty()) skip(test, "known failure: " + run.real->known.front().reason);
     if (!failing(suite_, run)) return;
     const bool error = scenarios::has_no_result(run.outcome) || run.outcome == scenarios::Outcome::kNondeterministic;
     ++(error ? tally_.errors : tally_.failures);

@@ -5,6 +5,7 @@
 
 #include "reports/answer.h"
 #include "reports/changes.h"
+#include "reports/contract_text.h"
 #include "reports/drops.h"
 #include "reports/gate.h"
 #include "reports/ink.h"
@@ -165,6 +166,10 @@ void write_first_screen(Html& html, const Contents& page, const std::vector<Scen
   write_verdict_title(html, std::string(verdict.tone), mark, verdict.word, verdict.but);
   const RunResult* const explained = explained_run(suite);
   if (explained != nullptr) write_cause(html, suite, *explained);
+  if (explained != nullptr && explained->real && !explained->real->acceptance.empty()) {
+    html.element("p", {{"class", "setting"}}, kHowToAccept);
+    write_copyable(html, joined(explained->real->acceptance, "\n"));
+  }
   if (suite.real_searches.empty())
     write_verdict_figures(html, page, all, verdict);
   else if (explained == nullptr)

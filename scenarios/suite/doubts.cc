@@ -55,6 +55,12 @@ void add_undelivered(const ScenarioResult& scenario, const std::vector<const Run
                                doubted.where(), input_text(doubted.runs.front()->accounting.value_or(Accounting()))));
 }
 
+/// A known failure accepts what was found, and not what could not be checked. Only a known stall explains that too.
+bool leaves_doubt(const RunResult& run, const Finding& finding) {
+  if (!run.real || run.real->known.empty()) return finding.verdict == Verdict::kWaived;
+  return !finding.waivers.empty() && std::ranges::count(violated_by(run), "convergence") == 0;
+}
+
 void add_waived(const ScenarioResult& scenario, const std::vector<const RunResult*>& runs,
                 std::vector<std::string>& doubts) {
   if (!scenario.expected_violations.empty()) return;
@@ -65,7 +71,7 @@ void add_waived(const ScenarioResult& scenario, const std::vector<const RunResul
     std::string waiver;
     const DoubtedRuns doubted = runs_where(runs, [&](const RunResult& run) {
       const auto finding = std::ranges::find(run.findings, guarantee, &Finding::invariant);
-      if (finding == run.findings.end() || finding->verdict != Verdict::kWaived) return false;
+      if (finding == run.findings.end() || !leaves_doubt(run, *finding)) return false;
       if (waiver.empty()) waiver = finding->waivers.empty() ? finding->summary : finding->waivers.front();
       return true;
     });

@@ -22,7 +22,7 @@ std::vector<std::string> search_doubts(const RealSearch& search) {
     doubts.push_back(fmt::format(
         "{} of the {} standard faults were not tried; raise --budget, or use --resume, --shard or more cores", left,
         std::ranges::count(search.faults, true, &SearchedFault::standard)));
-  else if (faults_in(search, kPassed) == 0)
+  else if (faults_in(search, kPassed) + faults_in(search, kKnown) == 0)
     doubts.emplace_back("no fault was injected and judged");
   size_t listed = 0;
   for (const SearchedFault& fault : search.faults)

@@ -96,6 +96,22 @@ class KafkaTest(unittest.TestCase):
         self.assertIn(run["digest"], replay.stdout, replay.stderr)
         self.assertRegex(replay.stdout, r"worker-\d +-> broker-1 EndTxn \(lost\)")
 
+    def test_the_failure_of_the_readme_is_exact_and_replays(self):
+        """`./dev ci` runs this one too."""
+        def wavetank(*words):
+            return subprocess.run([PROGRAM, *words], cwd=self.folder, text=True, capture_output=True, check=False)
+
+        if (check := wavetank("test", "--check", "--deterministic")).returncode != 0:
+            self.skipTest(check.stderr)
+        done = wavetank("run", SCENARIO.with_name("failure.yaml"), "--real", "--deterministic", "--json", "run.json")
+        self.assertEqual(done.returncode, 1, done.stdout + done.stderr)
+        run = self.result()
+        self.assertEqual((run["real"]["cause"]["pattern"], run["real"]["exact"]), ("early-commit", True))
+        replay = wavetank("replay", run["reproducer"])
+        self.assertEqual(replay.returncode, 1, replay.stderr)
+        self.assertIn(run["digest"], replay.stdout)
+        self.assertIn("exactly the run that the reproducer recorded", " ".join(replay.stdout.split()))
+
     def application(self, code, budget, *options):
         (self.folder / "orders.jsonl").write_text('{"id":"a","key":1,"value":2,"time":3}\n')
         done = subprocess.run([PROGRAM, "test", "--input", "orders=orders.jsonl", "--records", "100", "--unique", "id",

@@ -110,6 +110,8 @@ TEST_F(ReferenceVerdict, results_that_are_alike_cannot_show_a_loss) {
   const Results alike = each_order([](int order) { return keyed(order, "ok"); });
   EXPECT_EQ(judged(alike, alike), "waived, not judged");
   EXPECT_NE(waiver().find("could hide a loss"), std::string::npos) << waiver();
+  EXPECT_EQ(judged(alike, without(alike, 0)), "waived, 1 lost");
+  spec_.outputs = {{.name = "out", .updates = false}};
   EXPECT_EQ(judged(alike, without(alike, 0)), "violated, 1 lost");
 }
 
@@ -302,10 +304,9 @@ TEST_F(ReferenceVerdict, a_total_in_an_envelope_is_compared_and_the_report_names
     });
   };
   EXPECT_EQ(judged(outbox(1, 100), outbox(2, 100), outbox(3, 7)), "violated, 5 too low");
-  EXPECT_EQ(
-      run_.caveats.back(),
-      "out: the comparison would detect lost, duplicated or altered results; it cannot see changes to `payload.at` (a "
-      "timestamp).");
+  EXPECT_EQ(run_.caveats.back(),
+            "out: the comparison would detect lost, duplicated or altered results; it cannot see a loss that a replay "
+            "outweighs in a count, nor changes to `payload.at` (a timestamp).");
   spec_.outputs = {{.name = "out", .compare = {"payload.at"}}};
   EXPECT_EQ(judged(outbox(1, 100), outbox(2, 100), outbox(3, 100)), "waived, not judged");
 }
@@ -331,6 +332,8 @@ TEST_F(ReferenceVerdict, a_window_is_not_replaced_by_the_next_unless_the_user_sa
   EXPECT_EQ(judged(windows, without(windows, 4)), "violated, 1 lost");
   EXPECT_EQ(judgement_.damaged.at(0).inputs, (std::vector<size_t>{1, 4, 7, 10}));
   EXPECT_EQ(judged(early, windows, without(windows, 5)), "violated, 1 lost");
+  EXPECT_EQ(judged(early, windows, without(early, 5)), "waived, 1 with other values");  // the input has no such counts
+  spec_.outputs = {{.name = "out", .counts = {"count"}}};
   EXPECT_EQ(judged(early, windows, without(early, 5)), "violated, 1 too low");
   EXPECT_EQ(judged(early, windows, windows), "holds, all as without faults");
   spec_.outputs = {{.name = "out", .updates = true}};
@@ -350,18 +353,24 @@ TEST_F(ReferenceVerdict, a_number_that_merely_rises_is_no_running_total) {
   }
 }
 
-TEST_F(ReferenceVerdict, the_size_and_the_number_of_a_batch_do_not_matter) {
+TEST_F(ReferenceVerdict, the_size_of_a_batch_does_not_matter_nor_its_number_if_that_varies_without_faults) {
   transactional_ = true;
   const auto batches = [](int size) {
     Results results;
     for (int first = 0; first < kOrders; first += size) {
       std::string ids = std::to_string(100 + first);
       for (int next = 1; next < size; ++next) ids += fmt::format(", {}", 100 + first + next);
-      results.push_back({.value = fmt::format(R"({{"seq": {}, "ids": [{}]}})", results.size(), ids)});
+      results.push_back(
+          {.value = fmt::format(R"({{"seq": {}, "x": {}, "ids": [{}]}})", results.size() + 20, size, ids)});
     }
     return results;
   };
   for (const int usual : {1, 2}) {
+    spec_.outputs.clear();
+    EXPECT_EQ(judged(batches(usual), batches(4), batches(3)), "holds, all as without faults");
+    EXPECT_TRUE(judged(batches(usual), batches(3)).starts_with("waived")) << usual;
+    EXPECT_NE(waiver().find("`ignore: [seq]`"), std::string::npos) << waiver();
+    spec_.outputs = {{.name = "out", .ignore = {"seq"}}};
     EXPECT_EQ(judged(batches(usual), batches(3)), "holds, all as without faults");
     EXPECT_EQ(judged(batches(usual), without(batches(3), 1)), "violated, 3 lost");
   }

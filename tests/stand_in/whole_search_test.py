@@ -64,7 +64,9 @@ class WholeSearchTest(unittest.TestCase):
         self.assertGreater(len(search["faults"]), 80)
         self.assertEqual([fault for fault in search["faults"] if fault["state"] != "passed"], [])
         self.assertRegex(str(search["limits"]), "need --deterministic: a worker is paused at a write for 2min")
-        self.assertIn("at_least_once", (self.folder / "wavetank-test.yaml").read_text())
+        self.assertIn("{guarantee: at_least_once, identity: [id], updates: false}",
+                      (self.folder / "wavetank-test.yaml").read_text())
+        self.assertIn("Contract of copies: at least once", self.text)
 
     def test_an_early_commit_is_found_and_its_reproducer_fails_until_the_application_is_fixed(self):
         run = self.search(1, "--commit-first")["runs"][-1]
@@ -73,6 +75,22 @@ class WholeSearchTest(unittest.TestCase):
         self.assertEqual(self.wavetank(0, "report", run["real"]["record"])["runs"][0]["findings"], run["findings"])
         self.wavetank(1, "test", run["reproducer"])
         self.wavetank(0, "test", run["reproducer"], "--set", "workers.command=[copier]")
+
+    def test_a_search_goes_on_past_a_known_failure_and_says_when_it_is_gone(self):
+        def search(code, known, *defects):
+            (self.folder / "known.yaml").write_text(SCENARIO + "\n".join(["known_failures:", *known]))
+            return self.wavetank(code, "test", "known.yaml", "--longest-error", "6s", "-j", "2", "--verbose",
+                                 "--set", f"workers.command={json.dumps(['copier', *defects])}",
+                                 "--set", "inputs.orders.records=150", "--set", "inputs.orders.rate=2/s")
+
+        kills = ["  kills: {cause: early-commit, fault: kill, reason: A crash is rare.}"]
+        results = search(1, kills, "--commit-first")
+        states = {fault["state"] for fault in results["real_searches"][0]["faults"]}
+        self.assertLessEqual({"known", "failed"}, states)
+        self.assertNotIn("cause: early-commit, fault: kill,", str(results["runs"][-1]["real"]["acceptance"]))
+        self.assertRegex(" ".join(self.text.split()), r"`kills` occurred under .* Reason: A crash is rare")
+        search(0, kills)
+        self.assertIn("`kills` no longer occurs", " ".join(self.text.split()))
 
     def test_a_short_sample_is_extended_and_the_uploaded_folder_holds_no_secret(self):
         (self.folder / "orders.json").write_text('[\n {"id": 1000, "note": "hunter-1"},\n {"id": 1001}\n]')

@@ -1,0 +1,19 @@
+// What the control runs in a record change in its verdict.
+#pragma once
+
+#include <span>
+#include <string>
+
+#include "real/record/record.h"
+#include "scenarios/result.h"
+
+namespace wavetank::real {
+
+/// Why damage to an output proves nothing, as the end of a sentence about its results; "" if it does.
+std::string timing_doubt(std::span<const ControlRun> controls, const std::string& output);
+
+/// Waives a stall that also occurs without the fault, and sets the outcome. A run that has passed is not deterministic
+/// if its replay has differed.
+void conclude_with_controls(std::span<const ControlRun> controls, scenarios::RunResult& run);
+
+}  // namespace wavetank::real

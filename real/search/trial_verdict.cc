@@ -1,0 +1,79 @@
+// Damage comes first, then whatever kept the run from being judged.
+#include "real/search/trial_verdict.h"
+
+#include <algorithm>
+
+#include "env/counted.h"
+
+namespace wavetank::real {
+namespace {
+
+std::string violation_text(const Finding& finding) { return finding.invariant + ": " + finding.summary; }
+
+std::string allowed_duplicates_text(const scenarios::RunResult& run) {
+  uint64_t duplicates = 0;
+  for (const Finding& finding : run.findings) duplicates += finding.doubled;
+  return duplicates == 0 ? "" : quantity(duplicates, "duplicate") + ", as at-least-once allows";
+}
+
+}  // namespace
+
+void TrialVerdict::enter_into(TrialOutcome& outcome) const {
+  outcome.state = state;
+  outcome.reason = reason;
+  outcome.known = known;
+}
+
+NamedFaults faults_of_trial(const Trial& trial) {
+  NamedFaults named{{}, {trial.description}};
+  for (const faults::Fault& fault : trial.faults) named.kinds.push_back(fault.kind);
+  return named;
+}
+
+TrialVerdict verdict_of_run(const scenarios::Scenario& scenario, const scenarios::RunResult& run) {
+  using enum scenarios::SearchedFault::State;
+  const scenarios::ScenarioResult judged = judge_real(scenario, {&run}, true);
+  const auto violated = std::ranges::find(run.findings, Verdict::kViolated, &Finding::verdict);
+  const std::string violation = violated == run.findings.end() ? "" : violation_text(*violated);
+  const std::string doubt = judged.reasons.empty() ? "" : judged.reasons.front();
+  if (judged.failing > 0) return {kFailed, violation.empty() ? doubt : violation};
+  const bool known = run.real && !run.real->known.empty();
+  if (!known && std::ranges::any_of(judged.faults, &scenarios::FaultTally::vacuous)) return {kNoEffect, doubt};
+  if (!doubt.empty()) return {kDoubtful, doubt};
+  if (known) return {kKnown, violation, run.real->known};
+  return {kPassed, allowed_duplicates_text(run)};
+}
+
+TrialVerdict verdict_in_campaign(const DataVerdict& data, const std::optional<Obstacle>& obstacle,
+                                 const std::optional<Finding>& damage) {
+  using enum scenarios::SearchedFault::State;
+  if (damage) return {kFailed, violation_text(*damage)};
+  if (obstacle && obstacle->of_kafka) return {kDoubtful, obstacle->outage() + ": " + obstacle->text};
+  if (obstacle) return {kFailed, "the application did not catch up: " + obstacle->text};
+  if (!data.violation.empty()) return {kFailed, data.violation};
+  if (!data.doubt.empty()) return {kDoubtful, data.doubt};
+  return {kPassed};
+}
+
+std::vector<scenarios::KnownFailure> known_failures_not_seen(const scenarios::Scenario& scenario,
+                                                             const std::vector<Trial>& trials,
+                                                             const std::vector<scenarios::SearchedFault>& faults) {
+  using enum scenarios::SearchedFault::State;
+  std::vector<scenarios::KnownFailure> unseen;
+  const ApplicationSpec* const spec = application_of(scenario);
+  if (spec == nullptr) return unseen;
+  for (const KnownFailureSpec& known : spec->known_failures) {
+    const auto may_show_it = [&](const scenarios::SearchedFault& fault) {
+      // A fault that an earlier search has settled does not say which known failure it had.
+      if (fault.state == kKnown)
+        return fault.known.empty() || std::ranges::count(fault.known, known.name, &scenarios::KnownFailure::name) != 0;
+      const auto trial = std::ranges::find(trials, fault.description, &Trial::description);
+      return fault.state != kPassed && fault.state != kNoEffect &&
+             (trial == trials.end() || applies_to(known, faults_of_trial(*trial)));
+    };
+    if (std::ranges::none_of(faults, may_show_it)) unseen.push_back({known.name, known.reason});
+  }
+  return unseen;
+}
+
+}  // namespace wavetank::real

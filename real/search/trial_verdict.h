@@ -1,0 +1,34 @@
+// What becomes of a trial, from the verdict on its run.
+#pragma once
+
+#include <optional>
+
+#include "real/application/known_failures.h"
+#include "real/judge/judge.h"
+#include "real/search/trial.h"
+
+namespace wavetank::real {
+
+struct TrialVerdict {
+  scenarios::SearchedFault::State state = scenarios::SearchedFault::State::kPassed;
+  std::string reason = {};
+  std::vector<scenarios::KnownFailure> known = {};
+
+  void enter_into(TrialOutcome& outcome) const;
+};
+
+NamedFaults faults_of_trial(const Trial& trial);
+
+/// Of a run that had only this trial, after accept_known_failures().
+TrialVerdict verdict_of_run(const scenarios::Scenario& scenario, const scenarios::RunResult& run);
+/// Of a trial in a campaign, after which the application has settled or met `obstacle`. `damage` is what was wrong in
+/// the output of an application that has not caught up.
+TrialVerdict verdict_in_campaign(const DataVerdict& data, const std::optional<Obstacle>& obstacle,
+                                 const std::optional<Finding>& damage);
+
+/// The scenario's known failures that no fault has shown, although each fault that could was tried.
+std::vector<scenarios::KnownFailure> known_failures_not_seen(const scenarios::Scenario& scenario,
+                                                             const std::vector<Trial>& trials,
+                                                             const std::vector<scenarios::SearchedFault>& faults);
+
+}  // namespace wavetank::real

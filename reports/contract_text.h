@@ -1,0 +1,22 @@
+// What the outputs of an application were taken to mean, and which failures its scenario accepts.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "scenarios/result.h"
+
+namespace wavetank::reports {
+
+/// One for each output: "payments: exactly once (default); each result counts, identified by `id` (proven)".
+std::vector<std::string> contract_lines(const std::vector<scenarios::ContractTerm>& contract);
+
+/// One for each known failure that has occurred, with how often and its reason, and one for each that no longer does.
+std::vector<std::string> known_failure_sentences(const scenarios::SuiteResult& suite);
+/// "with 1 known failure"; "" if none has occurred.
+std::string known_failures_remark(const scenarios::SuiteResult& suite);
+
+/// Precedes RealRun::acceptance.
+inline constexpr const char* kHowToAccept = "If the team accepts this failure, add to the scenario, with the reason:";
+
+}  // namespace wavetank::reports
