@@ -21,6 +21,7 @@ struct NumberSummary {
   long double first = 0;
   long double last = 0;
   size_t count = 0;
+  bool monotone = true;
 };
 using Aggregate = long double NumberSummary::*;
 
@@ -37,6 +38,7 @@ NumberSummary summarize_numbers(std::vector<long double> numbers) {
   NumberSummary summary{.first = numbers.front(), .last = numbers.back(), .count = numbers.size()};
   summary.sum = std::accumulate(numbers.begin(), numbers.end(), 0.0L);
   summary.mean = summary.sum / static_cast<long double>(numbers.size());
+  summary.monotone = std::ranges::is_sorted(numbers) || std::ranges::is_sorted(numbers, std::greater<>());
   std::ranges::sort(numbers);
   summary.lower_median = numbers[(numbers.size() - 1) / 2];
   summary.upper_median = numbers[numbers.size() / 2];
@@ -70,9 +72,8 @@ class AggregateTest {
     const bool minimum = fits(&S::minimum) && never_moves(1);
     const bool maximum = fits(&S::maximum) && never_moves(-1);
     if (!average && !minimum && !maximum) return has_input_steps() ? ColumnRole::kSum : ColumnRole::kUnknown;
-    // If the input ascends, a running maximum cannot be told from a copy of each record, nor a minimum from the first.
-    const bool runs = std::ranges::any_of(series_, [](const ResultSeries& each) { return each.rows.size() > 1; });
-    if (!any([](const S& each) { return each.minimum != each.maximum; }) || (runs && fits(&S::last)) ||
+    // If the input ascends, its minimum cannot be told from its first value.
+    if (!any([](const S& each) { return each.minimum != each.maximum; }) || may_be_copies(!average) ||
         (copied && fits(&S::first)))
       return ColumnRole::kUnknown;
     if (average) return ColumnRole::kAverage;
@@ -91,6 +92,16 @@ class AggregateTest {
     for (size_t i = 0; i < series_.size(); ++i)
       if (holds(summary(i))) return true;
     return false;
+  }
+
+  /// Copies of each record end with the last one. If they are all there, they also rise and fall as the input does.
+  bool may_be_copies(bool results_are_monotone) {
+    if (std::ranges::none_of(series_, [](const ResultSeries& each) { return each.rows.size() > 1; })) return false;
+    const bool complete =
+        std::ranges::all_of(series_, [](const ResultSeries& each) { return each.rows.size() == each.inputs.size(); });
+    const bool differ =
+        complete && results_are_monotone && any([](const NumberSummary& each) { return !each.monotone; });
+    return !differ && fits(&NumberSummary::last);
   }
 
   bool has_negative() {
