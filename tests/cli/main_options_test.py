@@ -102,11 +102,18 @@ class MainOptionsTest(unittest.TestCase):
         self.assertIn("Timeline", self.wavetank("report results.json --timeline"))
 
     def test_tune_verbose_says_more(self):
-        tune = "tune job.yaml -j 1 --seeds 2 --param engine.checkpoint.interval=2s,5s"
+        tune = "tune job.yaml -j 1 --param engine.checkpoint.interval=2s,5s"
         short, long = (subprocess.run([BINARY, *words.split()], cwd=self.folder, capture_output=True, text=True,
                                       check=False) for words in (tune, f"{tune} --verbose"))
         self.assertIn(short.returncode, (0, 6), short.stderr)
         self.assertGreater(len(long.stdout), len(short.stdout))
+
+    def test_history_ignores_a_change_below_its_noise_floor(self):
+        for build, latency in (("quick", "1ms"), ("slow", "40ms")):
+            self.results(f"run job.yaml --seeds 8 --set cluster.network.latency={latency}")
+            self.wavetank(f"history add results.json --db history.sqlite --build {build}")
+        show = "history show --db history.sqlite"
+        self.assertGreater(len(self.wavetank(show)), len(self.wavetank(f"{show} --noise-floor 100%")))
 
     def test_a_flink_job_must_be_a_jar(self):
         (self.folder / "orders.jsonl").write_text('{"id": 1}\n')
