@@ -109,8 +109,8 @@ class MainOptionsTest(unittest.TestCase):
         self.assertGreater(len(long.stdout), len(short.stdout))
 
     def test_history_ignores_a_change_below_its_noise_floor(self):
-        for build, latency in (("quick", "1ms"), ("slow", "40ms")):
-            self.results(f"run job.yaml --seeds 8 --set cluster.network.latency={latency}")
+        for build, workers in (("slow", 1), ("quick", 2)):
+            self.results(f"run job.yaml --seeds 12 --set cluster.workers.count={workers}")
             self.wavetank(f"history add results.json --db history.sqlite --build {build}")
         show = "history show --db history.sqlite"
         self.assertGreater(len(self.wavetank(show)), len(self.wavetank(f"{show} --noise-floor 100%")))
