@@ -3,15 +3,10 @@
 
 #include "env/escape.h"
 #include "real/progress/input_failure.h"
+#include "real/progress/log_errors.h"
 
 namespace wavetank::real {
 namespace {
-
-/// Of Java or JavaScript. A function's name may contain "error".
-bool is_stack_frame(std::string_view line) {
-  const size_t indent = line.find_first_not_of(" \t");
-  return indent != 0 && indent != std::string_view::npos && line.substr(indent).starts_with("at ");
-}
 
 /// The last error of the two seconds before an exit, or else their last line; "" if there was none.
 std::string error_before(const Record& record, const ProcessEvent& exit) {

@@ -12,6 +12,7 @@
 #include "env/escape.h"
 #include "env/limits.h"
 #include "io/output_file.h"
+#include "real/record/colours.h"
 #include "reports/described_json.h"
 #include "reports/json_schema.h"
 #include "verify/sources/base64.h"
@@ -104,7 +105,9 @@ class RecordParser {
       return (is_node(event.node) || event.kind == ProcessEvent::Kind::kInputBegan) && ascends(record_.events);
     }
     if (kind == "stream" || kind == "hop") stream_ = &append(kind == "hop" ? record_.hops : record_.streams, json);
-    if (kind == "log") append(record_.logs, json);
+    // Releases before 0.5 kept the colour codes.
+    if (kind == "log")
+      for (scenarios::LogLine& line : append(record_.logs, json).lines) line.text = without_colours(line.text);
     if (kind == "faults") reading_.read(json, record_.faults);
     if (kind != "ending") return true;
     reading_.read(json, record_.ending);

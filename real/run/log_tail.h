@@ -1,4 +1,4 @@
-// LogTail: splits what a process prints into lines, and keeps the latest ones for the record.
+// LogTail: splits what a process prints into lines, and keeps the latest ones and the first errors for the record.
 #pragma once
 
 #include <deque>
@@ -18,8 +18,11 @@ class LogTail {
   scenarios::ProcessLog log(const std::string& node, Time origin) const;
 
  private:
+  void retire_line();
+
   std::string unfinished_line_;
   std::deque<scenarios::LogLine> lines_;
+  size_t errors_ = 0;  // the first of `lines_`, which are older than the latest ones
   uint64_t omitted_ = 0;
 };
 
