@@ -10,6 +10,7 @@
 #include "env/escape.h"
 #include "real/progress/exits.h"
 #include "real/progress/obstacles.h"
+#include "scenarios/silent_exit.h"
 
 namespace wavetank::real {
 namespace {
@@ -33,12 +34,23 @@ void add_timing_caveats(const Record& record, std::vector<std::string>& all) {
     all.emplace_back("Several runs shared this machine, so the times include waiting for a core.");
 }
 
+void add_exit_caveats(const Record& record, std::vector<std::string>& all) {
+  const std::vector<scenarios::ProcessExit> exits = exits_of(record);
+  if (exits.empty()) return;
+  const auto is_silent = [&](const scenarios::ProcessExit& exit) {
+    const auto node = std::ranges::find(record.header.nodes, exit.node, &RecordedNode::name);
+    return node->is_program() && exit.at >= record.first_fault() && scenarios::claims_success(exit);
+  };
+  if (const auto silent = std::ranges::find_if(exits, is_silent); silent != exits.end())
+    all.push_back(fmt::format("Warning: {} exited with code 0 at {}, after a fault. {}", silent->node,
+                              to_string(silent->at, 3), scenarios::kSilentExitWarning));
+  const scenarios::ProcessExit& first = exits.front();
+  all.push_back(fmt::format(
+      "Processes exited by themselves and were restarted (exits: {}; the first was {} at {}{}{}).", exits.size(),
+      first.node, to_string(first.at, 3), first.last_error.empty() ? "" : ", after logging: ", first.last_error));
+}
+
 void add_process_caveats(const Record& record, const Activity& activity, std::vector<std::string>& all) {
-  if (const std::vector<scenarios::ProcessExit> exits = exits_of(record); !exits.empty())
-    all.push_back(
-        fmt::format("Processes exited by themselves and were restarted (exits: {}; the last was {} at {}{}{}).",
-                    exits.size(), exits.back().node, to_string(exits.back().at, 3),
-                    exits.back().last_error.empty() ? "" : ", after logging: ", exits.back().last_error));
   // With a backlog, time 0 is the first fetch of any worker.
   if (record.ending.input_ended == Time{}) return;
   for (NodeId node = 0; node < record.header.nodes.size(); ++node)
@@ -85,6 +97,7 @@ std::string flink_settings_text(const RecordHeader& header) {
 std::vector<std::string> caveats_of(const scenarios::Scenario& scenario, const Record& record,
                                     const Activity& activity) {
   std::vector<std::string> all;
+  add_exit_caveats(record, all);
   if (!record.header.flink_version.empty()) all.push_back(flink_settings_text(record.header));
   add_timing_caveats(record, all);
   add_process_caveats(record, activity, all);

@@ -1,0 +1,15 @@
+// The warning about a process that answers a fault with exit code 0.
+#pragma once
+
+#include <string_view>
+
+#include "scenarios/real_run.h"
+
+namespace wavetank::scenarios {
+
+inline bool claims_success(const ProcessExit& exit) { return exit.how == "exited with code 0"; }
+
+inline constexpr std::string_view kSilentExitWarning =
+    "Wavetank restarted it, but `restart: on-failure` would leave it down. Exit with another code after an error.";
+
+}  // namespace wavetank::scenarios
