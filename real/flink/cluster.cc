@@ -10,6 +10,7 @@
 
 #include "env/text.h"
 #include "io/output_file.h"
+#include "real/flink/connectors.h"
 #include "real/flink/installation.h"
 #include "real/flink/settings.h"
 #include "real/host/process.h"
@@ -29,6 +30,8 @@ class FlinkControl final : public Output, private BuiltInServer {
   FlinkControl(Site& site, const FlinkSpec& spec) : site_(site) {
     const FlinkClusterSettings settings = flink_cluster_settings(spec, facts_);
     header().replaced_settings = settings.replaced;
+    header().flink_facts =
+        flink_connectors_in(flink_job_jars(spec, site.setup.role_of(coordinator_)->command.directory));
     std::string text;
     for (const auto& [key, value] : settings.values)
       text += fmt::format("{}={}{}", key, expand_variables(value, site.variables()), '\0');

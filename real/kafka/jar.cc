@@ -1,4 +1,6 @@
-// Reading the message definitions out of a jar, which is a zip file.
+// A jar is a zip file. Kafka's client has the definitions of its messages in one.
+#include "real/kafka/jar.h"
+
 #include <fmt/format.h>
 #include <minizip/unzip.h>
 
@@ -29,16 +31,24 @@ std::string current_entry(unzFile archive) {
 
 }  // namespace
 
-Result<Definitions> read_definitions(const std::string& jar) {
+Result<std::vector<JarEntry>> read_jar(const std::string& jar, std::string_view prefix, std::string_view suffix) {
   const std::unique_ptr<void, int (*)(unzFile)> archive(unzOpen(jar.c_str()), unzClose);
   if (!archive) return make_error(ErrorCode::kInvalid, fmt::format("cannot read {} as a jar", jar));
+  std::vector<JarEntry> entries;
+  for (int status = unzGoToFirstFile(archive.get()); status == UNZ_OK; status = unzGoToNextFile(archive.get()))
+    if (const std::string name = current_entry_name(archive.get()); name.starts_with(prefix) && name.ends_with(suffix))
+      entries.push_back({name, current_entry(archive.get())});
+  return entries;
+}
+
+Result<Definitions> read_definitions(const std::string& jar) {
+  const Result<std::vector<JarEntry>> entries = read_jar(jar, "common/message/", ".json");
+  if (!entries) return tl::unexpected(entries.error());
   Definitions definitions;
-  for (int status = unzGoToFirstFile(archive.get()); status == UNZ_OK; status = unzGoToNextFile(archive.get())) {
-    const std::string name = current_entry_name(archive.get());
-    if (!name.starts_with("common/message/") || !name.ends_with(".json")) continue;
-    if (const Result<void> added = definitions.add(current_entry(archive.get())); !added)
-      return make_error(ErrorCode::kInvalid, fmt::format("cannot read {} in {}: {}", name, jar, added.error().message));
-  }
+  for (const JarEntry& entry : *entries)
+    if (const Result<void> added = definitions.add(entry.text); !added)
+      return make_error(ErrorCode::kInvalid,
+                        fmt::format("cannot read {} in {}: {}", entry.name, jar, added.error().message));
   if (definitions.named("RequestHeader") == nullptr || definitions.named("ResponseHeader") == nullptr)
     return make_error(ErrorCode::kInvalid, fmt::format("{} has no definitions of Kafka's messages", jar));
   return definitions;
