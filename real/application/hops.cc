@@ -8,7 +8,10 @@
 #include <algorithm>
 #include <cctype>
 #include <map>
+#include <optional>
 
+#include "env/check.h"
+#include "real/application/consequences.h"
 #include "real/application/decoder.h"
 #include "real/application/input_index.h"
 #include "real/cause/cause.h"
@@ -48,17 +51,72 @@ TracedHop trace_hop(const Stream& own, const Stream& reference, const Record& re
   return best != candidates.end() && best->second.found.size() * 2 >= own.records.size() ? best->second : TracedHop();
 }
 
-class HopSearch {
- public:
-  HopSearch(const Record& record, const Flow& flow, const DamagedResult& result)
-      : record_(record), flow_(flow), result_(result), target_(result.output) {
+enum class Passage : uint8_t { kBypassed, kIntact, kUnknown, kCopied, kMissing };  // from best to worst
+
+/// How the record of one input has passed a topic on its way to a result of this kind.
+Passage passage_of(size_t input, const TracedHop& hop, DamagedResult::Kind kind) {
+  using enum DamagedResult::Kind;
+  const size_t found = hop.found.count(input);
+  const size_t expected = hop.expected.count(input);
+  if (found < expected && kind != kDuplicated) return Passage::kMissing;
+  if (found == 0 || expected == 0) return found == 0 ? Passage::kBypassed : Passage::kUnknown;
+  if (found > expected && (kind == kDuplicated || kind == kWrong)) return Passage::kCopied;
+  const bool same = hop.found.lower_bound(input)->second->value == hop.expected.lower_bound(input)->second->value;
+  return same || kind == kLost || kind == kDuplicated ? Passage::kIntact : Passage::kUnknown;
+}
+
+/// The programs whose processes or requests a fault has hit. None if it has hit a server, and so all its clients.
+Flow::Names touched_programs(const Record& record) {
+  const std::vector<RecordedNode>& nodes = record.header.nodes;
+  Flow::Names touched;
+  for (const ProcessEvent& event : record.events) {
+    if (event.node == kNoNode || event.at < Time{}) continue;
+    if (!nodes[event.node].in_pipeline) return {};
+    touched.insert(nodes[event.node].role);
+  }
+  for (const Exchange& each : record.exchanges)
+    if (each.treatment != Treatment::kPassed) touched.insert(nodes[each.client].role);
+  return touched;
+}
+
+struct TracedPipeline {
+  TracedPipeline(const Record& record, Flow flow) : record(record), flow(std::move(flow)) {
     const InputIndex input(record);
     for (const Stream& own : record.hops)
       for (const Stream& reference : record.hops)
         if (own.reference == 0 && reference.reference != 0 && own.name == reference.name && own.unreadable.empty())
-          hops_[own.name] = trace_hop(own, reference, record, input);
+          hops[own.name] = trace_hop(own, reference, record, input);
   }
 
+  const Record& record;
+  Flow flow;
+  Flow::Names touched = touched_programs(record);
+  std::map<std::string, TracedHop> hops;
+};
+
+/// Where a result of `output` was damaged.
+struct DamagedHop {
+  std::string output;
+  std::string target;  ///< the first place that is known to be damaged
+  Flow::Names last_writers = {};
+  Flow::Names suspects = {};  ///< the programs before that place
+  Flow::Names sources = {};   ///< the intact topics that they read
+  friend auto operator<=>(const DamagedHop&, const DamagedHop&) = default;
+};
+
+class HopSearch {
+ public:
+  /// `result` must have an input.
+  HopSearch(const TracedPipeline& pipeline, const DamagedResult& result)
+      : pipeline_(pipeline), flow_(pipeline.flow), result_(result), target_(result.output) {}
+
+  DamagedHop find(const Flow::Names& writers) {
+    walk_back(writers);
+    clear_untouched();
+    return {result_.output, target_, last_writers_, suspects_, sources_};
+  }
+
+ private:
   /// Finds the first damaged place, the programs before it, and the intact topics that they read.
   void walk_back(const Flow::Names& writers) {
     if (damaged_.empty()) last_writers_ = writers;
@@ -88,40 +146,10 @@ class HopSearch {
   /// Of several programs that may write the output and had the record, one that no fault has touched did not lose it.
   void clear_untouched() {
     if (result_.kind != DamagedResult::Kind::kLost || target_ != result_.output || suspects_ != last_writers_) return;
-    const std::vector<RecordedNode>& nodes = record_.header.nodes;
-    Flow::Names touched;
-    for (const ProcessEvent& event : record_.events) {
-      if (event.node == kNoNode || event.at < Time{}) continue;
-      if (!nodes[event.node].in_pipeline) return;  // the fault of a server touches all its clients
-      touched.insert(nodes[event.node].role);
-    }
-    for (const Exchange& each : record_.exchanges)
-      if (each.treatment != Treatment::kPassed) touched.insert(nodes[each.client].role);
+    Flow::Names touched = pipeline_.touched;
     std::erase_if(touched, [&](const std::string& role) { return !suspects_.contains(role); });
     if (!touched.empty()) walk_back(touched);
   }
-
-  scenarios::FailureCause explain(Damage damage, std::vector<TracedResult> results) {
-    Record stage = narrowed_to(record_, suspects_);
-    if (sources_.size() == 1 && hops_.contains(*sources_.begin())) take_as_input(*sources_.begin(), stage);
-    const DamagedResult result = target_ == result_.output ? result_ : take_as_output(stage, results);
-    damage.reordered.clear();
-    std::erase_if(damage.results,
-                  [&](const DamagedResult& each) { return each.output != target_ || each.kind != result.kind; });
-    if (damage.results.empty()) damage.results.push_back(result);
-    const Calls calls(stage);
-    const Evidence evidence{calls, results, damage.results};
-    const Trail trail(evidence, result);
-    // The patterns assume that the process which fetched a record also writes its result.
-    scenarios::FailureCause cause = suspects_.size() > 1 && !calls.deliveries(trail.input()).empty()
-                                        ? history_of(trail, trail.consequence()).as(kUnknownCause)
-                                        : explain_failure(calls, damage, results, std::nullopt);
-    name_hop(result.kind, cause);
-    return cause;
-  }
-
- private:
-  enum class Passage : uint8_t { kBypassed, kIntact, kUnknown, kCopied, kMissing };  // from best to worst
 
   /// A program without a topic to read gets its work through a store. Any program can get it by a call.
   bool may_feed(const std::string& other, const std::string& program) const {
@@ -132,87 +160,183 @@ class HopSearch {
             (own.reads.empty() && (own.calls.empty() || std::ranges::find_first_of(calls, own.calls) != calls.end())));
   }
 
-  Passage passage_of(size_t input, const TracedHop& hop) const {
-    using enum DamagedResult::Kind;
-    const size_t found = hop.found.count(input);
-    const size_t expected = hop.expected.count(input);
-    if (found < expected && result_.kind != kDuplicated) return Passage::kMissing;
-    if (found == 0 || expected == 0) return found == 0 ? Passage::kBypassed : Passage::kUnknown;
-    if (found > expected && (result_.kind == kDuplicated || result_.kind == kWrong)) return Passage::kCopied;
-    const bool same = hop.found.lower_bound(input)->second->value == hop.expected.lower_bound(input)->second->value;
-    return same || result_.kind == kLost || result_.kind == kDuplicated ? Passage::kIntact : Passage::kUnknown;
-  }
-
-  size_t worst_input(const TracedHop& hop) const {
-    return std::ranges::max(result_.inputs, {}, [&](size_t input) { return passage_of(input, hop); });
-  }
-
   Passage passage_through(const std::string& topic) const {
-    const auto hop = hops_.find(topic);
-    if (hop != hops_.end() && !hop->second.expected.empty()) return passage_of(worst_input(hop->second), hop->second);
-    return hop == hops_.end() && topic == record_.input[result_.inputs.back()].topic ? Passage::kIntact
-                                                                                     : Passage::kUnknown;
+    const auto hop = pipeline_.hops.find(topic);
+    if (hop == pipeline_.hops.end())
+      return topic == pipeline_.record.input[result_.inputs.back()].topic ? Passage::kIntact : Passage::kUnknown;
+    if (hop->second.expected.empty()) return Passage::kUnknown;
+    Passage worst = Passage::kBypassed;
+    for (const size_t input : result_.inputs) worst = std::max(worst, passage_of(input, hop->second, result_.kind));
+    return worst;
   }
 
-  void take_as_input(const std::string& topic, Record& stage) const {
-    const TracedHop::Records& found = hops_.at(topic).found;
-    for (auto each = found.rbegin(); each != found.rend(); ++each) {
-      InputEntry& input = stage.input[each->first];
-      input = {topic, input.due, input.sent, input.sent, each->second->partition, each->second->offset};
-    }
-    for (const Stream& hop : record_.hops)
-      if (hop.name == topic && hop.reference == 0) stage.streams.emplace_back(hop).kind = Stream::Kind::kInput;
-  }
-
-  DamagedResult take_as_output(Record& stage, std::vector<TracedResult>& results) const {
-    const TracedHop& hop = hops_.at(target_);
-    const size_t input = worst_input(hop);
-    const bool lost = passage_of(input, hop) == Passage::kMissing;
-    DamagedResult result{lost ? DamagedResult::Kind::kLost : DamagedResult::Kind::kDuplicated,
-                         target_,
-                         result_.text,
-                         {input},
-                         *hop.expected.lower_bound(input)->second};
-    // The other results of a request show whether it took effect in part.
-    std::erase_if(results, [&](const TracedResult& each) {
-      return each.input != input || !stage.input[input].request || each.output.topic == target_;
-    });
-    for (const auto& [index, each] : hop.found) {
-      results.push_back({{target_, each->partition}, each->offset, index, 0, each->key.has_value()});
-      if (index == input && !lost) result.found.push_back(*each);
-    }
-    std::ranges::sort(results, {}, [](const TracedResult& each) { return std::pair(each.output, each.offset); });
-    stage.streams.insert(stage.streams.end(), record_.hops.begin(), record_.hops.end());
-    return result;
-  }
-
-  void name_hop(DamagedResult::Kind kind, scenarios::FailureCause& cause) const {
-    const std::string source = sources_.empty() ? "the input" : fmt::to_string(fmt::join(sources_, " or "));
-    cause.title.front() = static_cast<char>(std::tolower(static_cast<unsigned char>(cause.title.front())));
-    cause.title =
-        fmt::format("In {}, between {} and {}: {}", fmt::join(suspects_, " or "), source, target_, cause.title);
-    if (target_ == result_.output) return;
-    if (kind == DamagedResult::Kind::kLost) {
-      cause.story += fmt::format(" The record never reached {}, so {} lacks it too.", target_, result_.output);
-    } else {
-      cause.title += fmt::format(", and {} did not remove the copy", fmt::join(last_writers_, " or "));
-      cause.story +=
-          fmt::format(" No later program removed the copy in {} before it reached {}.", target_, result_.output);
-      cause.cure += fmt::format("{}A copy in {} is harmless if a later program drops it by its id.",
-                                cause.cure.empty() ? "" : " ", target_);
-    }
-  }
-
-  const Record& record_;
+  const TracedPipeline& pipeline_;
   const Flow& flow_;
   const DamagedResult& result_;
-  std::map<std::string, TracedHop> hops_;
-  std::string target_;   // the first place that is known to be damaged
-  Flow::Names damaged_;  // that place and those after it
+  std::string target_;
+  Flow::Names damaged_;  // the target and the places after it
   Flow::Names last_writers_;
   Flow::Names suspects_;
   Flow::Names sources_;
 };
+
+/// The suspects of one hop as an application of their own.
+class HopStage {
+ public:
+  HopStage(const TracedPipeline& pipeline, const DamagedHop& hop, std::vector<TracedResult> results)
+      : pipeline_(pipeline),
+        hop_(hop),
+        stage_(narrowed_to(pipeline.record, hop.suspects)),
+        results_(std::move(results)) {
+    if (hop.sources.size() == 1 && pipeline.hops.contains(*hop.sources.begin())) take_as_input(*hop.sources.begin());
+  }
+
+  /// One cause for each of `damaged`.
+  std::vector<scenarios::FailureCause> explain(const std::vector<DamagedResult>& damaged) {
+    if (hop_.target != hop_.output) return explain_upstream(damaged);
+    std::vector<scenarios::FailureCause> causes = explain_within(damaged);
+    for (scenarios::FailureCause& cause : causes) name_hop(cause);
+    return causes;
+  }
+
+ private:
+  std::vector<scenarios::FailureCause> explain_within(const std::vector<DamagedResult>& damaged) const {
+    const Calls calls(stage_);
+    // The patterns assume that the process which fetched a record also writes its result.
+    const auto was_fetched = [&](const DamagedResult& each) {
+      return !calls.deliveries(stage_.input[each.inputs.back()]).empty();
+    };
+    if (hop_.suspects.size() == 1 || std::ranges::none_of(damaged, was_fetched))
+      return explain_each(calls, damaged, results_);
+    const Evidence evidence(calls, results_, damaged);
+    const Trail trail(evidence, damaged.front());
+    std::vector<scenarios::FailureCause> causes(damaged.size(),
+                                                history_of(trail, trail.consequence()).as(kUnknownCause));
+    return causes;
+  }
+
+  /// The damaged records of the target are explained, and each result then follows from those of its inputs.
+  std::vector<scenarios::FailureCause> explain_upstream(const std::vector<DamagedResult>& damaged) {
+    std::map<size_t, size_t> places;  // in `origins`, by input
+    std::vector<DamagedResult> origins;
+    std::vector<size_t> first_origins;  // as `damaged`
+    for (const DamagedResult& each : damaged) {
+      std::optional<size_t> first;
+      for (const size_t input : each.inputs)
+        if (std::optional<DamagedResult> origin = origin_of(each, input)) {
+          const auto [place, added] = places.try_emplace(input, origins.size());
+          if (added) origins.push_back(std::move(*origin));
+          first = first.value_or(place->second);
+        }
+      CHECK(first.has_value(), "a damaged hop lacks or repeats an input of the result");
+      first_origins.push_back(first.value_or(0));
+    }
+    take_as_output(places);
+    std::vector<scenarios::FailureCause> known = explain_within(origins);
+    for (size_t i = 0; i < known.size(); ++i) tell_sequel(origins[i].kind, name_hop(known[i]));
+    std::vector<scenarios::FailureCause> causes;
+    for (size_t i = 0; i < damaged.size(); ++i) {
+      const size_t origin = first_origins[i];
+      scenarios::FailureCause& cause = causes.emplace_back(known[origin]);
+      if (cause.pattern == kUnknownCause.name ||
+          (damaged[i].inputs.size() == 1 && damaged[i].kind == origins[origin].kind))
+        continue;
+      cause = {std::string(kUnknownCause.name), std::string(kUnknownCause.title),
+               fmt::format("{} That may not explain all that is wrong with the result `{}` in {}.", cause.story,
+                           damaged[i].text, hop_.output),
+               "", cause.steps};
+      name_hop(cause);
+    }
+    adopt_causes(pipeline_.record, {origins, known}, damaged, causes);
+    return causes;
+  }
+
+  /// Nothing if the target has the record of that input.
+  std::optional<DamagedResult> origin_of(const DamagedResult& result, size_t input) const {
+    const TracedHop& hop = pipeline_.hops.at(hop_.target);
+    const Passage passage = passage_of(input, hop, result.kind);
+    if (passage != Passage::kMissing && passage != Passage::kCopied) return std::nullopt;
+    const bool lost = passage == Passage::kMissing;
+    DamagedResult origin{lost ? DamagedResult::Kind::kLost : DamagedResult::Kind::kDuplicated,
+                         hop_.target,
+                         result.text,
+                         {input},
+                         *hop.expected.lower_bound(input)->second};
+    for (auto copy = hop.found.lower_bound(input); !lost && copy != hop.found.upper_bound(input); ++copy)
+      origin.found.push_back(*copy->second);
+    return origin;
+  }
+
+  void take_as_input(const std::string& topic) {
+    const TracedHop::Records& found = pipeline_.hops.at(topic).found;
+    for (auto each = found.rbegin(); each != found.rend(); ++each) {
+      InputEntry& input = stage_.input[each->first];
+      input = {topic, input.due, input.sent, input.sent, each->second->partition, each->second->offset};
+    }
+    for (const Stream& hop : pipeline_.record.hops)
+      if (hop.name == topic && hop.reference == 0) stage_.streams.emplace_back(hop).kind = Stream::Kind::kInput;
+  }
+
+  void take_as_output(const std::map<size_t, size_t>& damaged_inputs) {
+    // The other results of a request show whether it took effect in part.
+    std::erase_if(results_, [&](const TracedResult& each) {
+      return !damaged_inputs.contains(each.input) || !stage_.input[each.input].request ||
+             each.output.topic == hop_.target;
+    });
+    for (const auto& [index, each] : pipeline_.hops.at(hop_.target).found)
+      results_.push_back({{hop_.target, each->partition}, each->offset, index, 0, each->key.has_value()});
+    std::ranges::sort(results_, {}, [](const TracedResult& each) { return std::pair(each.output, each.offset); });
+    stage_.streams.insert(stage_.streams.end(), pipeline_.record.hops.begin(), pipeline_.record.hops.end());
+  }
+
+  scenarios::FailureCause& name_hop(scenarios::FailureCause& cause) const {
+    const std::string source = hop_.sources.empty() ? "the input" : fmt::to_string(fmt::join(hop_.sources, " or "));
+    cause.title.front() = static_cast<char>(std::tolower(static_cast<unsigned char>(cause.title.front())));
+    cause.title =
+        fmt::format("In {}, between {} and {}: {}", fmt::join(hop_.suspects, " or "), source, hop_.target, cause.title);
+    return cause;
+  }
+
+  void tell_sequel(DamagedResult::Kind kind, scenarios::FailureCause& cause) const {
+    if (kind == DamagedResult::Kind::kLost) {
+      cause.story += fmt::format(" The record never reached {}, so {} lacks it too.", hop_.target, hop_.output);
+      return;
+    }
+    cause.title += fmt::format(", and {} did not remove the copy", fmt::join(hop_.last_writers, " or "));
+    cause.story +=
+        fmt::format(" No later program removed the copy in {} before it reached {}.", hop_.target, hop_.output);
+    cause.cure += fmt::format("{}A copy in {} is harmless if a later program drops it by its id.",
+                              cause.cure.empty() ? "" : " ", hop_.target);
+  }
+
+  const TracedPipeline& pipeline_;
+  const DamagedHop& hop_;
+  Record stage_;
+  std::vector<TracedResult> results_;
+};
+
+std::vector<scenarios::FailureCause> causes_in_pipeline(const ApplicationSpec& spec, const TracedPipeline& pipeline,
+                                                        const Calls& calls, const std::vector<DamagedResult>& damaged,
+                                                        const std::vector<TracedResult>& results) {
+  std::vector<scenarios::FailureCause> causes(damaged.size());
+  std::map<std::optional<DamagedHop>, std::vector<size_t>> groups;  // no hop: the results name no input
+  std::map<std::string, Flow::Names> writers;
+  for (size_t i = 0; i < damaged.size(); ++i) {
+    const DamagedResult& each = damaged[i];
+    if (!writers.contains(each.output)) writers[each.output] = possible_writers(spec, pipeline.flow, each.output);
+    std::optional<DamagedHop> hop;
+    if (!each.inputs.empty()) hop = HopSearch(pipeline, each).find(writers[each.output]);
+    groups[hop].push_back(i);
+  }
+  for (const auto& [hop, members] : groups) {
+    std::vector<DamagedResult> own;
+    for (const size_t member : members) own.push_back(damaged[member]);
+    std::vector<scenarios::FailureCause> found =
+        hop ? HopStage(pipeline, *hop, results).explain(own) : explain_each(calls, own, results);
+    for (size_t i = 0; i < members.size(); ++i) causes[members[i]] = std::move(found[i]);
+  }
+  return causes;
+}
 
 }  // namespace
 
@@ -237,18 +361,18 @@ Flow::Names possible_writers(const ApplicationSpec& spec, const Flow& flow, cons
   return writers.empty() ? all : writers;
 }
 
-std::optional<scenarios::FailureCause> cause_at_hop(const ApplicationSpec& spec, const Record& record,
-                                                    const Damage& damage, const std::vector<TracedResult>& results) {
-  const Flow flow = flow_of(record);
-  std::vector<DamagedResult> damaged = damaged_results(damage, results, record);
-  std::erase_if(damaged, [](const DamagedResult& each) { return each.inputs.empty(); });
-  if (flow.programs.size() < 2 || damaged.empty()) return std::nullopt;
-  const DamagedResult& first = *std::ranges::min_element(
-      damaged, {}, [](const DamagedResult& each) { return std::pair(each.kind, each.inputs.front()); });
-  HopSearch search(record, flow, first);
-  search.walk_back(possible_writers(spec, flow, first.output));
-  search.clear_untouched();
-  return search.explain(damage, results);
+std::vector<scenarios::FailureCause> causes_at_hops(const ApplicationSpec& spec, const Calls& calls,
+                                                    const std::vector<DamagedResult>& damaged,
+                                                    const std::vector<TracedResult>& results) {
+  const Record& record = calls.record();
+  Flow flow = flow_of(record);
+  std::vector<scenarios::FailureCause> causes =
+      flow.programs.size() < 2
+          ? explain_each(calls, damaged, results)
+          : causes_in_pipeline(spec, TracedPipeline(record, std::move(flow)), calls, damaged, results);
+  const std::vector<scenarios::FailureCause> direct = causes;
+  adopt_causes(record, {damaged, direct}, damaged, causes);
+  return causes;
 }
 
 }  // namespace wavetank::real

@@ -16,6 +16,9 @@ std::span<const ApplicationCheck> application_checks() {
       {"at-least-once", "An output with `guarantee: at_least_once` has every result of a run without faults."},
       {scenarios::kNeedlessDuplicates,
        "A result is written to a topic twice only after a replay or a failed request. `expect.accept` can allow more."},
+      {scenarios::kNeedlessReplay,
+       "A worker that was told the committed offset does not read from below it and write those results again. "
+       "`expect.accept` can allow that."},
       {scenarios::kReordering,
        "Within each partition of an output, results first appear in the order of their input partition, if they do so "
        "without faults. `expect.accept` can allow another order."},
@@ -43,11 +46,12 @@ std::string explain_check_or_cause(std::string_view term) {
   for (const ApplicationCheck& check : application_checks())
     if (*checks.insert(check.name).first == term)
       text += fmt::format("{}, a check of `wavetank test`\n  {}\n", term, check.description);
-  for (const Pattern& pattern : kKnownPatterns)
-    if (*causes.insert(pattern.name).first == term)
-      text +=
-          fmt::format("{}\n  {}. {}\n", text.empty() ? fmt::format("{}, a cause of a real run's failure", term) : "",
-                      pattern.title, pattern.cure);
+  for (const Pattern& pattern : kKnownPatterns) {
+    const bool is_first_form = causes.insert(pattern.name).second;
+    if (pattern.name != term) continue;
+    if (is_first_form) text += fmt::format("{}{}, a cause of a real run's failure", text.empty() ? "" : "\n", term);
+    text += fmt::format("\n  {}. {}\n", pattern.title, pattern.cure);
+  }
   return term != "application"
              ? text
              : fmt::format("\nChecks: {}.\n\nCauses: {}.\n", fmt::join(checks, ", "), fmt::join(causes, ", "));

@@ -50,9 +50,12 @@ bool same_producer(const Call& one, const Call& other) {
 Calls::Calls(const Record& record) : record_(record) {
   std::vector<std::vector<Time>> starts(record.header.nodes.size());
   for (const ProcessEvent& event : record.events) {
+    using enum ProcessEvent::Kind;
     const bool of_node = event.node < starts.size();
-    if (of_node && event.kind == ProcessEvent::Kind::kStarted) starts[event.node].push_back(event.at);
+    if (of_node && event.kind == kStarted) starts[event.node].push_back(event.at);
     event_owners_.push_back({event.node, of_node ? static_cast<uint32_t>(starts[event.node].size()) : 0});
+    if (event.kind == kStopping || event.kind == kExited || event.kind == kEnded)
+      ends_.try_emplace(event_owners_.back(), &event);
   }
   std::map<uint32_t, Incarnation> owners;  // by connection
   std::map<std::pair<uint32_t, int32_t>, size_t> waiting;
@@ -69,42 +72,83 @@ Calls::Calls(const Record& record) : record_(record) {
     calls_.push_back({&exchange, nullptr,
                       owners.try_emplace(exchange.connection, Incarnation{exchange.client, number}).first->second});
   }
+  index_calls();
   index_records();
+}
+
+void Calls::index_calls() {
+  for (const Call& call : calls_) {
+    by_api_[call.api()].push_back(&call);
+    by_process_[{call.by, call.api()}].push_back(&call);
+    if (call.api() != "Produce" && !call.api().ends_with("OffsetCommit")) continue;
+    for (const PartitionEntry& entry : call.request->partitions) {
+      const TopicPartition partition{entry.topic, entry.partition};
+      if (call.api() == "Produce")
+        batches_.push_back({&call, partition, &entry, entry_for(call.reply, partition)});
+      else if (call.accepted(partition))
+        partitions_[partition].commits.push_back({&call, entry.offset});
+    }
+  }
+  for (const Batch& batch : batches_) {
+    PartitionIndex& index = partitions_[batch.partition];
+    index.batches.push_back(&batch);
+    if (batch.offset() >= 0) index.by_offset.try_emplace(batch.offset(), &batch);
+  }
 }
 
 /// A batch can begin before the offset that was asked for, and the client skips those records.
 void Calls::index_records() {
   std::map<std::pair<Incarnation, TopicPartition>, int64_t> positions;
-  for (const Call& call : calls_) {
-    for (const PartitionEntry& asked : call.request->partitions) {
-      const TopicPartition partition{asked.topic, asked.partition};
-      if (call.api() == "Produce") batches_.push_back({&call, partition, &asked, entry_for(call.reply, partition)});
-      if (call.api() == "Fetch") positions[{call.by, partition}] = asked.offset;
-    }
-    if (call.api() != "Fetch" || call.reply == nullptr || call.reply->treatment == Treatment::kDropped) continue;
-    for (const PartitionEntry& got : call.reply->partitions)
+  for (const Call* call : of("Fetch")) {
+    for (const PartitionEntry& asked : call->request->partitions)
+      positions[{call->by, {asked.topic, asked.partition}}] = asked.offset;
+    if (call->reply == nullptr || call->reply->treatment == Treatment::kDropped) continue;
+    for (const PartitionEntry& got : call->reply->partitions)
       if (const TopicPartition partition{got.topic, got.partition}; got.records > 0)
-        deliveries_[partition].push_back(
-            {&call, std::max(got.offset, positions[{call.by, partition}]), got.offset + got.records});
+        partitions_[partition].deliveries.push_back(
+            {call, std::max(got.offset, positions[{call->by, partition}]), got.offset + got.records});
   }
 }
 
+const Calls::PartitionIndex& Calls::index_of(const TopicPartition& partition) const {
+  static const PartitionIndex kUnused;
+  const auto found = partitions_.find(partition);
+  return found == partitions_.end() ? kUnused : found->second;
+}
+
+std::span<const Call* const> Calls::of(std::string_view api) const {
+  const auto found = by_api_.find(api);
+  if (found == by_api_.end()) return {};
+  return found->second;
+}
+
+std::span<const Call* const> Calls::sent_by(Incarnation process, std::string_view api, TimeSpan period) const {
+  const auto found = by_process_.find({process, api});
+  if (found == by_process_.end() || period.to < period.from) return {};
+  return {std::ranges::lower_bound(found->second, period.from, {}, &Call::sent),
+          std::ranges::upper_bound(found->second, period.to, {}, &Call::sent)};
+}
+
+std::span<const Batch* const> Calls::batches_to(const TopicPartition& partition) const {
+  return index_of(partition).batches;
+}
+
 const Call* Calls::first(std::string_view api, const Test& test) const {
-  const auto found = std::ranges::find_if(calls_, [&](const Call& call) { return call.api() == api && test(call); });
-  return found == calls_.end() ? nullptr : &*found;
+  for (const Call* call : of(api))
+    if (test(*call)) return call;
+  return nullptr;
 }
 
 const Call* Calls::last(std::string_view api, const Test& test) const {
-  const auto found =
-      std::find_if(calls_.rbegin(), calls_.rend(), [&](const Call& call) { return call.api() == api && test(call); });
-  return found == calls_.rend() ? nullptr : &*found;
+  const std::span<const Call* const> calls = of(api);
+  const auto found = std::find_if(calls.rbegin(), calls.rend(), [&](const Call* call) { return test(*call); });
+  return found == calls.rend() ? nullptr : *found;
 }
 
 std::vector<const Call*> Calls::deliveries(const InputEntry& input) const {
   std::vector<const Call*> found;
-  if (const auto known = deliveries_.find(partition_of(input)); known != deliveries_.end())
-    for (const Delivery& each : known->second)
-      if (input.offset >= each.from && input.offset < each.to) found.push_back(each.fetch);
+  for (const Delivery& each : index_of(partition_of(input)).deliveries)
+    if (input.offset >= each.from && input.offset < each.to) found.push_back(each.fetch);
   return found;
 }
 
@@ -116,25 +160,23 @@ const Call* Calls::delivery_to(Incarnation process, const InputEntry& input, Tim
 }
 
 const Call* Calls::commit_beyond(const InputEntry& input, const Test& test) const {
-  const auto found = std::ranges::find_if(calls_, [&](const Call& call) {
-    const PartitionEntry* const entry =
-        call.api().ends_with("OffsetCommit") ? entry_for(call.request, partition_of(input)) : nullptr;
-    return entry != nullptr && entry->offset > input.offset && call.accepted(partition_of(input)) &&
-           (!test || test(call));
-  });
-  return found == calls_.end() ? nullptr : &*found;
+  for (const Commit& commit : index_of(partition_of(input)).commits)
+    if (commit.offset > input.offset && (!test || test(*commit.call))) return commit.call;
+  return nullptr;
 }
 
+/// Batches overlap only after a leader has lost records, so the nearest one mostly has the offset.
 const Call* Calls::writer_of(const TopicPartition& partition, int64_t offset) const {
-  const auto found = std::ranges::find_if(
-      batches_, [&](const Batch& batch) { return batch.covers(offset) && batch.partition == partition; });
-  return found == batches_.end() ? nullptr : found->call;
+  const std::map<int64_t, const Batch*>& batches = index_of(partition).by_offset;
+  for (auto each = std::make_reverse_iterator(batches.upper_bound(offset)); each != batches.rend(); ++each)
+    if (each->second->covers(offset)) return each->second->call;
+  return nullptr;
 }
 
 const Call* Calls::transaction_end(const Call& call) const {
-  return first("EndTxn", [&](const Call& end) {
-    return end.sent() >= call.sent() && same_producer(end, call) && end.accepted();
-  });
+  for (const Call* end : sent_by(call.by, "EndTxn", {call.sent()}))
+    if (same_producer(*end, call) && end->accepted()) return end;
+  return nullptr;
 }
 
 const ProcessEvent* Calls::event_of(Incarnation process, ProcessEvent::Kind kind, Time from) const {
@@ -146,13 +188,8 @@ const ProcessEvent* Calls::event_of(Incarnation process, ProcessEvent::Kind kind
 }
 
 const ProcessEvent* Calls::end_of(Incarnation process) const {
-  using enum ProcessEvent::Kind;
-  const ProcessEvent* earliest = nullptr;
-  for (const ProcessEvent::Kind kind : {kStopping, kExited, kEnded})
-    if (const ProcessEvent* const event = event_of(process, kind, Time{INT64_MIN});
-        event != nullptr && (earliest == nullptr || event->at < earliest->at))
-      earliest = event;
-  return earliest;
+  const auto found = ends_.find(process);
+  return found == ends_.end() ? nullptr : found->second;
 }
 
 }  // namespace wavetank::real

@@ -3,6 +3,7 @@
 
 #include <functional>
 #include <map>
+#include <span>
 #include <vector>
 
 #include "real/record/record.h"
@@ -60,6 +61,8 @@ struct Batch {
   bool holds(const StoredRecord& record) const;
 };
 
+inline constexpr TimeSpan kWholeRun{Time{INT64_MIN}};
+
 class Calls {
  public:
   using Test = std::function<bool(const Call&)>;
@@ -73,7 +76,11 @@ class Calls {
   const std::string& name(NodeId node) const { return record_.header.nodes[node].name; }
   /// In the order of their requests.
   const std::vector<Call>& all() const { return calls_; }
+  std::span<const Call* const> of(std::string_view api) const;
+  /// Those that a process sent from `period.from` until `period.to`, both included.
+  std::span<const Call* const> sent_by(Incarnation process, std::string_view api, TimeSpan period = kWholeRun) const;
   const std::vector<Batch>& batches() const { return batches_; }
+  std::span<const Batch* const> batches_to(const TopicPartition& partition) const;
   /// Of the calls of `api` that pass `test`; null if there is none.
   const Call* first(std::string_view api, const Test& test) const;
   const Call* last(std::string_view api, const Test& test) const;
@@ -100,13 +107,29 @@ class Calls {
     int64_t to;  ///< exclusive
   };
 
+  struct Commit {
+    const Call* call;
+    int64_t offset;
+  };
+  struct PartitionIndex {
+    std::vector<Delivery> deliveries;
+    std::vector<Commit> commits;  // the accepted ones
+    std::vector<const Batch*> batches;
+    std::map<int64_t, const Batch*> by_offset;  // of the first record
+  };
+
+  void index_calls();
   void index_records();
+  const PartitionIndex& index_of(const TopicPartition& partition) const;
 
   const Record& record_;
   std::vector<Call> calls_;
   std::vector<Batch> batches_;
-  std::map<TopicPartition, std::vector<Delivery>> deliveries_;
+  std::map<std::string_view, std::vector<const Call*>> by_api_;
+  std::map<std::pair<Incarnation, std::string_view>, std::vector<const Call*>> by_process_;
+  std::map<TopicPartition, PartitionIndex> partitions_;
   std::vector<Incarnation> event_owners_;  // as Record::events
+  std::map<Incarnation, const ProcessEvent*> ends_;
 };
 
 /// A process may have several producers, each with its own transactional id and epochs.

@@ -1,8 +1,9 @@
 // Why a real run failed: a pure function of its record, like the verdict.
 #pragma once
 
-#include <optional>
 #include <span>
+#include <string>
+#include <vector>
 
 #include "real/cause/calls.h"
 #include "real/cause/damage.h"
@@ -10,11 +11,17 @@
 
 namespace wavetank::real {
 
-/// `damage` has only what violates a check, and `obstacle` is why the application did not catch up. If the requests
-/// prove no known pattern, the cause is "unknown" and tells what happened to the first damaged result.
-scenarios::FailureCause explain_failure(const Calls& calls, const Damage& damage,
-                                        const std::vector<TracedResult>& results,
-                                        const std::optional<Obstacle>& obstacle);
+/// One cause for each of `damaged`. If the requests prove no known pattern for a result, its cause is "unknown" and
+/// tells what happened to it, or to an earlier result of the same worker and moment.
+std::vector<scenarios::FailureCause> explain_each(const Calls& calls, const std::vector<DamagedResult>& damaged,
+                                                  const std::vector<TracedResult>& results);
+/// Likewise, of results that are out of order.
+std::vector<scenarios::FailureCause> explain_each(const Calls& calls, const std::vector<ResultPair>& reordered,
+                                                  const std::vector<TracedResult>& results);
+/// `obstacle` is why the application did not catch up.
+scenarios::FailureCause explain_obstacle(const Calls& calls, const Obstacle& obstacle);
+/// An unknown cause that tells only `text` and the faults.
+scenarios::FailureCause untraced_cause(const Calls& calls, const std::string& text);
 
 /// Adds the properties with which the application's library makes the usual cure.
 void name_library_settings(std::span<const scenarios::ClientFact> clients, scenarios::FailureCause& cause);

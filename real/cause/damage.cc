@@ -69,20 +69,17 @@ DamagedResult as_damaged(DamagedResult::Kind kind, const std::vector<TracedResul
   return damaged;
 }
 
-std::vector<DamagedResult> damaged_results(const Damage& damage, const std::vector<TracedResult>& results,
-                                           const Record& record) {
+std::vector<DamagedResult> results_of_inputs(const std::vector<size_t>& lost, const std::vector<size_t>& wrong,
+                                             const std::vector<TracedResult>& results, const Record& record) {
   using enum DamagedResult::Kind;
-  if (!damage.results.empty()) return damage.results;
   std::vector<DamagedResult> damaged;
   std::map<std::string, std::map<size_t, const TracedResult*>> outputs;
   for (const TracedResult& result : results) outputs[result.output.topic].emplace(result.input, &result);
-  for (const size_t input : damage.lost) {
+  for (const size_t input : lost) {
     const auto output = std::ranges::find_if(outputs, [&](const auto& each) { return !each.second.contains(input); });
     damaged.push_back({kLost, output != outputs.end() ? output->first : "", "", {input}});
   }
-  for (const ResultPair& pair : damage.duplicated)
-    damaged.push_back(as_damaged(kDuplicated, {pair.first, pair.second}, record));
-  for (const size_t input : damage.wrong) {
+  for (const size_t input : wrong) {
     const bool known = outputs.size() == 1 && outputs.begin()->second.contains(input);
     damaged.push_back(known ? as_damaged(kWrong, {*outputs.begin()->second.at(input)}, record)
                             : DamagedResult{kWrong, "", "", {input}});

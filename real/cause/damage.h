@@ -35,15 +35,13 @@ struct DamagedResult {
   std::optional<StoredRecord> expected = {};  ///< the record that holds it in the first fault-free run
   std::vector<StoredRecord> found = {};       ///< the records of this run that hold the wrong result, or its copies
   std::string idempotency_key = {};           ///< the header or field, if another value of it is the damage
+  std::string check = {};                     ///< that it violates: "at-least-once"
 };
 
-/// Lists are ascending by input, and have only what can be traced.
+/// What violates a check of the output, as far as the verdict has described it.
 struct Damage {
-  std::vector<size_t> lost;   ///< indices into Record::input
-  std::vector<size_t> wrong;  ///< likewise
-  std::vector<ResultPair> duplicated;
-  std::vector<ResultPair> reordered;  ///< the second belongs to an earlier record of the same input partition
   std::vector<DamagedResult> results = {};
+  std::vector<ResultPair> reordered = {};  ///< the second belongs to an earlier record of the same input partition
 };
 
 /// `results` are in the order of each partition of each output.
@@ -54,9 +52,9 @@ std::vector<ResultPair> reorderings_among(const std::vector<TracedResult>& resul
 
 /// `copies` are one or more results of the same input and output.
 DamagedResult as_damaged(DamagedResult::Kind kind, const std::vector<TracedResult>& copies, const Record& record);
-/// Damage::results, or, if the verdict has described none, the same as far as the other lists show it.
-std::vector<DamagedResult> damaged_results(const Damage& damage, const std::vector<TracedResult>& results,
-                                           const Record& record);
+/// For a verdict that knows only the input records of its `lost` and `wrong` results, as indices into Record::input.
+std::vector<DamagedResult> results_of_inputs(const std::vector<size_t>& lost, const std::vector<size_t>& wrong,
+                                             const std::vector<TracedResult>& results, const Record& record);
 /// Null if the record lacks it.
 const StoredRecord* stored_record(const TracedResult& result, const Record& record);
 

@@ -11,9 +11,9 @@ namespace {
 
 /// The last request that can have led from a fetch to a result; null if there is none.
 const Call* request_behind(const Calls& calls, const Call& fetch, Time written) {
-  std::vector<const Call*> requests = service_calls(calls, fetch.by, {fetch.done(), written});
-  std::erase_if(requests, [](const Call* each) { return !each->arrived(); });
-  return requests.empty() ? nullptr : requests.back();
+  const std::span<const Call* const> requests = service_calls(calls, fetch.by, {fetch.done(), written});
+  const auto last = std::find_if(requests.rbegin(), requests.rend(), [](const Call* each) { return each->arrived(); });
+  return last == requests.rend() ? nullptr : *last;
 }
 
 scenarios::FailureCause conclude_repetition(const Trail& trail, Story& story, const Pattern& without_key) {

@@ -1,8 +1,11 @@
 // Why a Flink job failed. Its checkpoints decide what is replayed, so the patterns of committed offsets do not apply.
+#include "real/cause/flink.h"
+
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
-#include <cstdlib>
+#include <set>
 #include <utility>
 
 #include "real/cause/known_patterns.h"
@@ -12,24 +15,38 @@
 namespace wavetank::real {
 namespace {
 
+/// "checkpoint 7" or "savepoint 7".
+std::string snapshot_name(const FlinkEvent& event) {
+  return fmt::format("{} {}", event.name.substr(0, event.name.find('.')), event.number);
+}
+
 /// Holds one story. A pattern adds to it only if it applies.
 class FlinkCause {
  public:
   /// `restore` is a job.deploying among `events`, or null.
-  FlinkCause(const Calls& calls, const std::vector<FlinkEvent>& events, const FlinkEvent* restore,
-             TopicPartition subject)
-      : calls_(calls), events_(events), restore_(restore), story_(calls, std::move(subject)) {
+  FlinkCause(const Calls& calls, const FlinkCauses::Facts& facts, const FlinkEvent* restore, TopicPartition subject)
+      : calls_(calls),
+        events_(facts.events),
+        expired_(facts.expired),
+        restore_(restore),
+        story_(calls, std::move(subject)) {
     tell_recovery();
   }
 
   /// Needs a restore.
   Explanation of_damage(const Trail& trail) {
+    if (was_written_before_restore(trail)) return std::nullopt;
     if (restore_->number == 0 && completed_ != nullptr) return end(trail, kNoHighAvailability);
     if (trail.is(DamagedResult::Kind::kDuplicated))
       return was_written_again(trail) ? end(trail, kAtLeastOnceSink) : std::nullopt;
     if (restore_->number == 0 && skipped_input(trail)) return end(trail, kLatestOffset);
-    if (lost_transaction()) return end(trail, kExpiredTransaction);
-    if (const FlinkEvent* const late = first_named(events_, "window.late", {restore_->at})) {
+    if (const FlinkCauses::Expiry* const expiry = expiry_of(trail)) {
+      tell_expiry(*expiry);
+      return end(trail, kExpiredTransaction);
+    }
+    // A result that was sent had not been dropped as late.
+    const bool sent = trail.is(DamagedResult::Kind::kLost) && !trail.batches().empty();
+    if (const FlinkEvent* const late = sent ? nullptr : first_named(events_, "window.late", {restore_->at})) {
       story_.note(late->at, late->node, late->detail + " drops late records", true)
           .say(fmt::format("Flink then dropped {}.", late_records_text(events_)));
       return end(trail, kLateRecords);
@@ -55,7 +72,8 @@ class FlinkCause {
       return each.name == "job.restarting" && each.at > record_.ending.healed;
     });
     if (failed == nullptr && restarts < kFewestLoopRestarts) return std::nullopt;
-    const bool expired = lost_transaction();
+    const bool expired = !expired_.empty();
+    if (expired) tell_expiry(expired_.front());
     story_.say(failed != nullptr ? "The job then failed permanently."
                                  : fmt::format("The job restarted {} times after the last fault.", restarts));
     const FlinkEvent* last = failed;
@@ -78,10 +96,7 @@ class FlinkCause {
     for (const FlinkEvent& each : events_)
       if (each.name.ends_with("point.completed") && each.at < (restore_ != nullptr ? until : record_.first_fault()))
         completed_ = &each;
-    const std::string saved =
-        completed_ == nullptr
-            ? ""
-            : fmt::format("{} {}", completed_->name.substr(0, completed_->name.find('.')), completed_->number);
+    const std::string saved = completed_ == nullptr ? "" : snapshot_name(*completed_);
     if (completed_ != nullptr)
       story_.note(completed_->at, completed_->node, "completes " + saved)
           .say(fmt::format("Flink completed {} at {}.", saved, for_people(completed_->at - Time{})));
@@ -91,12 +106,19 @@ class FlinkCause {
         story_.show(&event).say(fmt::format("{} was {} at {}.", calls_.name(event.node),
                                             event.kind == kEnded ? "killed" : "paused", for_people(event.at - Time{})));
     if (restore_ == nullptr) return;
+    story_.at("at the job's restart at " + to_string(until, 3));
     const std::string source = restore_->number == 0 ? "without a checkpoint"
                                : completed_ != nullptr && completed_->number == restore_->number
                                    ? "from " + saved
                                    : fmt::format("from checkpoint {}", restore_->number);
     story_.note(until, restore_->node, "restarts the job " + source, restore_->number == 0 && completed_ != nullptr)
         .say(fmt::format("At {}, the job restarted {}.", for_people(until - Time{}), source));
+  }
+
+  bool was_written_before_restore(const Trail& trail) const {
+    const std::vector<StoredRecord>& found = trail.result().found;
+    return !trail.is(DamagedResult::Kind::kLost) && !found.empty() &&
+           std::ranges::all_of(found, [&](const StoredRecord& each) { return each.written < restore_->at; });
   }
 
   bool was_replayed(const InputEntry& input) const {
@@ -133,33 +155,35 @@ class FlinkCause {
     return false;
   }
 
-  /// Flink repeats commits after a restore, so a refusal matters only if no attempt has succeeded.
-  bool lost_transaction() {
-    for (const Call& refused : calls_.all()) {
-      if (refused.api() != "EndTxn" || !commits_transaction(&refused) || refused.reply == nullptr || refused.accepted())
-        continue;
-      const auto is_own = [&](const Call& call) { return call.request->transaction == refused.request->transaction; };
-      const Call* const begun =
-          calls_.last("InitProducerId", [&](const Call& call) { return is_own(call) && call.sent() < refused.sent(); });
-      if (begun == nullptr) continue;
-      const auto follows = [&](const Call& call) {
-        return is_own(call) && call.sent() > begun->sent() && call.accepted();
-      };
-      const Call* const write = calls_.first("Produce", follows);
-      const Duration timeout =
-          1_ms * std::clamp<int64_t>(std::strtoll(begun->request->field("TransactionTimeoutMs").c_str(), nullptr, 10),
-                                     0, INT32_MAX);
-      if (write == nullptr || calls_.first("EndTxn", follows) != nullptr || refused.sent() < write->sent() + timeout)
-        continue;
-      story_.show(write)
-          .show(&refused, true)
-          .say(fmt::format("The sink's commit of the transaction {} {}: it came {} after the first write, and "
-                           "`transaction.timeout.ms` is {}.",
-                           refused.request->transaction, failure_text(refused),
-                           for_people(refused.sent() - write->sent()), for_people(timeout)));
-      return true;
+  /// The expired transaction that held a missing result or update. If no batch is known to have carried that, the
+  /// expired transactions must have had a record for each damaged result.
+  const FlinkCauses::Expiry* expiry_of(const Trail& trail) const {
+    const bool sent = trail.is(DamagedResult::Kind::kLost) && !trail.batches().empty();
+    const FlinkCauses::Expiry* first = nullptr;
+    int64_t records = 0;
+    for (const FlinkCauses::Expiry& expiry : expired_) {
+      if (sent && std::ranges::any_of(trail.batches(),
+                                      [&](const Batch* each) { return same_producer(*each->call, *expiry.write); }))
+        return &expiry;
+      const auto own = expiry.records.find(trail.result().output);
+      if (own == expiry.records.end()) continue;
+      records += own->second;
+      if (first == nullptr) first = &expiry;
     }
-    return false;
+    if (sent || first == nullptr) return nullptr;
+    return std::ranges::count(trail.evidence().damaged, trail.result().output, &DamagedResult::output) <= records
+               ? first
+               : nullptr;
+  }
+
+  void tell_expiry(const FlinkCauses::Expiry& expiry) {
+    const Call& refused = *expiry.refused;
+    story_.show(expiry.write)
+        .show(&refused, true)
+        .say(fmt::format("The sink's commit of the transaction {} {}: it came {} after the first write, and "
+                         "`transaction.timeout.ms` is {}.",
+                         refused.request->transaction, failure_text(refused),
+                         for_people(refused.sent() - expiry.write->sent()), for_people(expiry.timeout)));
   }
 
   bool was_buffered(const Trail& trail) {
@@ -176,6 +200,7 @@ class FlinkCause {
   const Calls& calls_;
   const Record& record_ = calls_.record();
   const std::vector<FlinkEvent>& events_;
+  const std::vector<FlinkCauses::Expiry>& expired_;
   const FlinkEvent* restore_;
   const FlinkEvent* completed_ = nullptr;  // the last checkpoint or savepoint before it
   Story story_;
@@ -192,40 +217,117 @@ std::vector<const FlinkEvent*> effective_restores(const std::vector<FlinkEvent>&
   return restores;
 }
 
+/// Flink repeats commits after a restore, so a refusal matters only if no attempt has succeeded.
+std::vector<FlinkCauses::Expiry> expired_transactions(const Calls& calls) {
+  std::vector<FlinkCauses::Expiry> expired;
+  for (const Call* refused : calls.of("EndTxn")) {
+    if (!commits_transaction(refused) || refused->reply == nullptr || refused->accepted()) continue;
+    const auto is_own = [&](const Call& call) { return call.request->transaction == refused->request->transaction; };
+    const Call* const begun =
+        calls.last("InitProducerId", [&](const Call& call) { return is_own(call) && call.sent() < refused->sent(); });
+    if (begun == nullptr) continue;
+    const auto follows = [&](const Call& call) {
+      return is_own(call) && call.sent() > begun->sent() && call.accepted();
+    };
+    FlinkCauses::Expiry expiry{calls.first("Produce", follows), refused,
+                               begun->request->milliseconds("TransactionTimeoutMs")};
+    if (expiry.write == nullptr || calls.first("EndTxn", follows) != nullptr ||
+        refused->sent() < expiry.write->sent() + expiry.timeout ||
+        std::ranges::count(expired, expiry.write, &FlinkCauses::Expiry::write) != 0)
+      continue;
+    for (const Batch& batch : calls.batches())
+      if (same_producer(*batch.call, *expiry.write) && batch.accepted())
+        expiry.records[batch.partition.topic] += batch.sent->records;
+    expired.push_back(std::move(expiry));
+  }
+  return expired;
+}
+
+/// The first checkpoint that was triggered after `at` and then completed; null if there is none.
+const FlinkEvent* checkpoint_after(const std::vector<FlinkEvent>& events, Time at) {
+  std::set<int64_t> triggered;
+  for (const FlinkEvent& each : events) {
+    if (each.at >= at && each.name.ends_with("point.triggered")) triggered.insert(each.number);
+    if (each.name.ends_with("point.completed") && triggered.contains(each.number)) return &each;
+  }
+  return nullptr;
+}
+
 }  // namespace
 
-scenarios::FailureCause explain_flink_failure(const Evidence& evidence,
-                                              const std::vector<const DamagedResult*>& examined,
-                                              const std::optional<Obstacle>& obstacle) {
-  const Calls& calls = evidence.calls;
-  const std::vector<FlinkEvent> events = flink_events(calls.record());
-  const std::vector<const FlinkEvent*> restores = effective_restores(events);
-  for (const DamagedResult* each : examined) {
-    const Trail trail(evidence, *each);
-    const bool traced = !each->inputs.empty();
-    // A record is lost by the first restore that passes it, and a value is changed by the last one before it.
-    std::vector<const FlinkEvent*> suspects = restores;
-    if (!trail.is(DamagedResult::Kind::kLost)) std::ranges::reverse(suspects);
-    for (const FlinkEvent* restore : suspects)
-      if (Explanation found =
-              FlinkCause(calls, events, restore, traced ? partition_of(trail.input()) : TopicPartition())
-                  .of_damage(trail))
-        return *found;
-    for (const auto explain : {explain_late_transaction_end, explain_loss, explain_duplicate})
-      for (const Pattern& of_producer : {kLateTransactionEnd, kIgnoredSendFailure, kNoAcks, kPlainRetry})
-        if (Explanation found = traced ? explain(trail) : std::nullopt; found && found->pattern == of_producer.name)
-          return *found;
-  }
-  FlinkCause cause(calls, events, restores.empty() ? nullptr : restores.front(), {});
-  if (obstacle) {
-    if (Explanation found = cause.of_stall()) return *found;
-    if (Explanation found = explain_stall(calls, *obstacle); found && found->pattern == kCrashLoop.name) return *found;
-    cause.story().say(fmt::format("At the end, {}.", obstacle->text));
-  }
-  if (const std::string late = late_records_text(events); !late.empty())
+FlinkCauses::FlinkCauses(const Calls& calls) : calls_(calls), facts_{flink_events(calls.record())} {
+  if (facts_.events.empty()) return;
+  facts_.expired = expired_transactions(calls);
+  restores_ = effective_restores(facts_.events);
+}
+
+Explanation FlinkCauses::of_damage(const Trail& trail) const {
+  const bool traced = !trail.result().inputs.empty();
+  if (Explanation found = swallowed_send(trail)) return with_connectors(*found);
+  // A record is lost by the first restore that passes it, and a value is changed by the last one before it.
+  std::vector<const FlinkEvent*> suspects = restores_;
+  if (!trail.is(DamagedResult::Kind::kLost)) std::ranges::reverse(suspects);
+  for (const FlinkEvent* restore : suspects)
+    if (Explanation found = FlinkCause(calls_, facts_, restore, traced ? partition_of(trail.input()) : TopicPartition())
+                                .of_damage(trail))
+      return found;
+  if (!traced) return std::nullopt;
+  if (Explanation found = explain_late_transaction_end(trail)) return with_connectors(*found);
+  const Explanation copied = explain_duplicate(trail);
+  return copied && copied->pattern == kPlainRetry.name ? Explanation(with_connectors(*copied)) : std::nullopt;
+}
+
+/// Every attempt has failed, and the job has gone on: it did not restart before a later checkpoint covered the record.
+Explanation FlinkCauses::swallowed_send(const Trail& trail) const {
+  const std::vector<const Batch*>& attempts = trail.batches();
+  if (!trail.is(DamagedResult::Kind::kLost) || attempts.empty() || attempts.back()->accepted()) return std::nullopt;
+  const Batch& last = *attempts.back();
+  const FlinkEvent* const covering = checkpoint_after(facts_.events, last.call->sent());
+  if (covering == nullptr || first_named(facts_.events, "job.deploying", {last.call->sent(), covering->at}) != nullptr)
+    return std::nullopt;
+  const bool unacknowledged = last.call->request->field("Acks") == "0";
+  const auto retries =
+      std::ranges::count_if(attempts, [&](const Batch* each) { return each->call->by == last.call->by; }) - 1;
+  const bool fetched = trail.names_input();
+  Story story(calls_, fetched ? partition_of(trail.input()) : TopicPartition());
+  story.about(last.call->by.node)
+      .at(fault_moment(calls_.record(), last.call->sent()))
+      .show(fetched ? calls_.delivery_to(last.call->by, trail.input(), last.call->sent()) : nullptr)
+      .show(attempts.front())
+      .show(&last)
+      .note(covering->at, covering->node, "completes " + snapshot_name(*covering), true)
+      .say(fmt::format("The sink in {} sent the {} in a Produce that {}.", calls_.name(last.call->by.node),
+                       trail.name(), failure_text(last)));
+  if (unacknowledged)
+    story.say("With acks=0 there is no reply, so the sink noticed nothing.");
+  else
+    story.say(fmt::format("Its producer gave up after {} {}, but the job did not fail.", retries,
+                          retries == 1 ? "retry" : "retries"));
+  return story
+      .say(fmt::format("Flink completed {} at {}, so no restore reads that record again.", snapshot_name(*covering),
+                       for_people(covering->at - Time{})))
+      .as(unacknowledged ? kNoAcks : kSwallowedSend);
+}
+
+scenarios::FailureCause FlinkCauses::with_connectors(scenarios::FailureCause cause) const {
+  std::vector<std::string> versions;
+  for (const scenarios::ClientFact& fact : calls_.record().header.flink_facts)
+    versions.push_back(fact.name + " " + fact.value);
+  if (!versions.empty()) cause.cure += fmt::format(" This job has {}.", fmt::join(versions, " and "));
+  return cause;
+}
+
+scenarios::FailureCause FlinkCauses::of_stall(const Obstacle& obstacle) const {
+  if (Explanation found = FlinkCause(calls_, facts_, first_restore(), {}).of_stall()) return *found;
+  if (Explanation found = explain_stall(calls_, obstacle); found && found->pattern == kCrashLoop.name) return *found;
+  return unknown(fmt::format("At the end, {}.", obstacle.text));
+}
+
+scenarios::FailureCause FlinkCauses::unknown(const std::string& text) const {
+  FlinkCause cause(calls_, facts_, first_restore(), {});
+  if (const std::string late = late_records_text(facts_.events); !late.empty())
     cause.story().say("Flink dropped " + late + ".");
-  if (!examined.empty()) cause.story().say(Trail(evidence, *examined.front()).consequence());
-  return cause.story().say("This fits none of the patterns that Wavetank knows.").as(kUnknownCause);
+  return cause.story().say(text).say("This fits none of the patterns that Wavetank knows.").as(kUnknownCause);
 }
 
 }  // namespace wavetank::real

@@ -9,7 +9,7 @@
 
 #include "env/escape.h"
 #include "real/cause/patterns.h"
-#include "real/progress/input_failure.h"
+#include "real/progress/log_errors.h"
 #include "real/proxy/protocol.h"
 
 namespace wavetank::real {
@@ -126,14 +126,15 @@ std::string quote_log(const Trail& trail, NodeId node, TimeSpan period) {
   const Record& record = trail.calls().record();
   const auto log = std::ranges::find(record.logs, trail.calls().name(node), &scenarios::ProcessLog::node);
   if (log == record.logs.end()) return {};
-  const std::string key = trail.result().expected.value_or(StoredRecord()).key.value_or("");
+  const std::optional<StoredRecord>& expected = trail.result().expected;
+  const std::string key = expected ? expected->key.value_or("") : "";
   const scenarios::LogLine* best = nullptr;
   int best_rank = 0;
   for (const scenarios::LogLine& line : log->lines) {
     const Time at = Time{} + line.at;
     if (at < period.from || at - kLateLogLines > period.to) continue;
     const auto has = [&](const std::string& word) { return line.text.find(word) != std::string::npos; };
-    const bool failure = reports_error(line.text) || has("fail") || has("imed out");
+    const bool failure = reports_failure(line.text);
     const int rank = (key.size() > 2 && has(key) ? 2 : 0) + (failure ? 3 : 0) + (at - 100_ms <= period.to ? 1 : 0);
     if (rank <= best_rank) continue;
     best = &line;

@@ -67,6 +67,15 @@ inline constexpr Pattern kUnfinishedWork{
     kEarlyCommit.name, "An offset was committed past a record that was still being processed",
     "A commit covers all earlier records of its partition. When records are processed concurrently, commit only up to "
     "the oldest one that is not finished."};
+inline constexpr Pattern kDroppedAtRebalance{
+    "dropped-at-rebalance", "A worker committed past records without results when it gave up their partition",
+    "When a partition is revoked, finish the records in hand or leave them uncommitted: commit only up to the first "
+    "record without a result, also if its work was cancelled. If a framework commits for you, upgrade it."};
+inline constexpr Pattern kReplayBelowCommit{
+    scenarios::kNeedlessReplay, "A worker read from below the committed offset, and wrote those results again",
+    "Fetch an assigned partition only once its committed offset is known, and start there. Look for a seek in the "
+    "rebalance listener; if there is none, this is a bug of the client, so upgrade it. In production, it can replay a "
+    "whole topic."};
 inline constexpr Pattern kBlockedOutput{
     "blocked-output", "An offset was committed although its result could not be written",
     "Check the outcome of each send or call, including a timeout within the client, and "
@@ -89,6 +98,10 @@ inline constexpr Pattern kUnfinishedRebalance{
     "unfinished-rebalance", "The client joined its group, but never sent SyncGroup",
     "Find what the client or its assignor waits for, with a thread dump. Kafka Streams waits for its admin client "
     "there, for up to default.api.timeout.ms."};
+inline constexpr Pattern kNoReconnect{
+    "no-reconnect", "The client gave up after its connections were refused",
+    "Let the client retry without a limit, restart the consumer when it reports a crash, or let the process exit with "
+    "an error code so that it is restarted. If a framework owns the consumer, upgrade it."};
 inline constexpr Pattern kNoRetry{"no-retry", "A request failed, and the process neither repeated it nor exited",
                                   "Retry the request, or let the process exit on that error so that it is restarted."};
 inline constexpr Pattern kUnsentOffsets{"unsent-offsets",
@@ -134,6 +147,12 @@ inline constexpr Pattern kAtLeastOnceSink{
     "at-least-once-sink", "A restore replayed results that the sink had already published",
     "Exactly-once checkpoints cover only Flink's state. Give a Kafka sink `DeliveryGuarantee.EXACTLY_ONCE` and a "
     "transactional id prefix, make the writes idempotent, or expect at-least-once."};
+inline constexpr Pattern kSwallowedSend{
+    kIgnoredSendFailure.name, "A checkpoint completed after the sink's send had failed",
+    "A failed send must fail the job before its next checkpoint. Give the sink at least "
+    "`DeliveryGuarantee.AT_LEAST_ONCE`, and upgrade a flink-connector-kafka before 3.3.0, which can swallow the error "
+    "(FLINK-35749). Until then, leave the producer's `retries` unlimited, and keep `delivery.timeout.ms` above the "
+    "longest outage."};
 inline constexpr Pattern kExpiredTransaction{
     "expired-transaction", "Kafka aborted a transaction whose checkpoint had completed",
     "Flink cannot write those records again. Raise the sink's `transaction.timeout.ms`, and the brokers' "
@@ -175,6 +194,7 @@ inline constexpr Pattern kKnownPatterns[] = {kAtLeastOnceSink,
                                              kBlockedOutput,
                                              kCrashLoop,
                                              kDeadCoordinator,
+                                             kDroppedAtRebalance,
                                              kDualWrite,
                                              kEarlyCommit,
                                              kUnfinishedWork,
@@ -184,13 +204,16 @@ inline constexpr Pattern kKnownPatterns[] = {kAtLeastOnceSink,
                                              kIgnoredDiskError,
                                              kIgnoredSendFailure,
                                              kIncompleteTransaction,
+                                             kSwallowedSend,
                                              kInterruptedRestore,
                                              kJobFailed,
                                              kLateTransactionEnd,
                                              kLateRecords,
                                              kLatestOffset,
+                                             kReplayBelowCommit,
                                              kNoAcks,
                                              kNoHighAvailability,
+                                             kNoReconnect,
                                              kNoRetry,
                                              kOffsetOutsideTransaction,
                                              kOffsetReset,

@@ -2,8 +2,10 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <iterator>
 #include <set>
 
+#include "real/cause/handover.h"
 #include "real/cause/history.h"
 #include "real/cause/known_patterns.h"
 #include "real/cause/patterns.h"
@@ -17,6 +19,8 @@ constexpr Duration kLongestLinger = 1_s;
 constexpr Duration kLongestBackoff = 10_s;
 /// A row or a call is noticed up to this long after it was written.
 constexpr Duration kPollingDelay = 300_ms;
+/// So many records before a lost one show how a process commits.
+constexpr int64_t kFewRecords = 50;
 
 class LossReview {
  public:
@@ -38,29 +42,22 @@ class LossReview {
       if (each->call->by == commit_.by && each->call->sent() >= fetch_.done()) attempt = each;
     if (attempt != nullptr) return attempt->accepted() ? uncommitted_write(*attempt) : failed_write(*attempt);
     // The remaining patterns place the record among its neighbours.
-    if (!trail_.names_input() || (trail_.neighbours().empty() && !trail_.output().empty())) return std::nullopt;
+    if (!trail_.names_input() || (trail_.trace().results.empty() && !trail_.output().empty())) return std::nullopt;
+    if (const std::optional<Handover> handover = handover_after_turn()) {
+      if (Explanation found = blocked_output()) return found;
+      if (Explanation found = dropped_at(*handover)) return found;
+    }
     if (Explanation found = unfinished_at_end()) return found;
     if (Explanation found = skipped_on_replay()) return found;
-    if (end_ != nullptr && adjacent(commit_.by, true) == nullptr) return std::nullopt;  // it may have been retrying
-    return trail_.is_in_topic() ? blocked_topic() : blocked_service();
+    if (end_ != nullptr && trail_.adjacent(commit_.by, true) == nullptr)
+      return std::nullopt;  // it may have been retrying
+    return blocked_output();
   }
 
  private:
+  Explanation blocked_output() { return trail_.is_in_topic() ? blocked_topic() : blocked_service(); }
   int64_t offset_in(const Call& call) const { return entry_for(call.request, partition_of(input_))->offset; }
   const std::string& worker() const { return calls_.name(commit_.by.node); }
-
-  /// The result that a process wrote for the nearest later or earlier record of the partition; null if there is none.
-  const Neighbour* adjacent(Incarnation process, bool later) const {
-    const auto distance = [&](const Neighbour& each) {
-      return (each.input->offset - input_.offset) * (later ? 1 : -1);
-    };
-    const Neighbour* nearest = nullptr;
-    for (const Neighbour& each : trail_.neighbours())
-      if (each.fetch != nullptr && each.fetch->by == process && partition_of(*each.input) == partition_of(input_) &&
-          distance(each) > 0 && (nearest == nullptr || distance(each) < distance(*nearest)))
-        nearest = &each;
-    return nearest;
-  }
 
   /// The process ended between a plain commit of the offset and the end of the result's transaction.
   Explanation uncommitted_write(const Batch& batch) {
@@ -100,28 +97,90 @@ class LossReview {
         .as(kIgnoredSendFailure);
   }
 
+  /// The first Fetch of the partition by another process from `since` on; null if there is none.
+  const Call* successors_fetch(Time since) const {
+    const std::span<const Call* const> fetches = calls_.of("Fetch");
+    const TopicPartition partition = partition_of(input_);
+    for (auto each = std::ranges::lower_bound(fetches, since, {}, &Call::sent); each != fetches.end(); ++each)
+      if ((*each)->by != commit_.by && entry_for((*each)->request, partition) != nullptr) return *each;
+    return nullptr;
+  }
+
   Explanation early_commit(const Pattern& pattern, bool interrupted) {
     story_.show(&commit_, true)
         .say(fmt::format("{} committed offset {} of {} before the result of offset {} was written.", worker(),
                          offset_in(commit_), partition_name(partition_of(input_)), input_.offset));
     if (!interrupted) return story_.as(pattern);
-    const Call* const resumed = calls_.first("Fetch", [&](const Call& call) {
-      return call.sent() >= end_->at && call.by != commit_.by &&
-             entry_for(call.request, partition_of(input_)) != nullptr;
-    });
+    const Call* const resumed = successors_fetch(end_->at);
     const std::string sequel =
         resumed == nullptr ? ""
                            : fmt::format(", and {} resumed at {}", calls_.name(resumed->by.node), offset_in(*resumed));
     return story_.show(end_).show(resumed).say(fmt::format("It {}{}.", ending_text(*end_), sequel)).as(pattern);
   }
 
+  /// The rebalance in which the running process lost the partition while the record was next in line.
+  std::optional<Handover> handover_after_turn() const {
+    const Neighbour* const previous = trail_.adjacent(commit_.by, false);
+    const Time turn =
+        previous != nullptr ? std::max(fetch_.done(), previous->written() - kPollingDelay) : fetch_.done();
+    const std::optional<Handover> handover = handover_of(calls_, commit_, input_, {turn, turn + kLongestBackoff});
+    if (!handover || (end_ != nullptr && end_->at < std::max(handover->step->sent(), commit_.sent()) + kLongestLinger))
+      return std::nullopt;
+    const Neighbour* const next = trail_.adjacent(commit_.by, true);
+    return next == nullptr || next->written() > handover->lookup->done() ? handover : std::nullopt;
+  }
+
+  /// Whether the process has committed one of the previous records before its result was acknowledged.
+  bool commits_ahead() const {
+    const OutputTrace::Sequence& written = trail_.written_by(commit_.by);
+    for (auto each = std::make_reverse_iterator(written.lower_bound(input_.offset));
+         each != written.rend() && each->first + kFewRecords >= input_.offset; ++each) {
+      const Neighbour& own = *each->second;
+      const Call* const commit = commit_after(calls_, *own.fetch, *own.input);
+      const bool answered = own.writer != nullptr && own.writer->reply != nullptr;
+      const Time safe = answered ? own.writer->done() + own.writer->reply->delay : own.written() - kPollingDelay;
+      if (commit != nullptr && commit->api() == "OffsetCommit" && commit->sent() < safe) return true;
+    }
+    return false;
+  }
+
+  /// A process that always commits ahead loses what it had committed, or had begun, when the rebalance came. The commit
+  /// of further records, whose work never began, is another mistake.
+  Explanation dropped_at(const Handover& handover) {
+    const Neighbour* const previous = trail_.adjacent(commit_.by, false);
+    const bool only_current =
+        offset_in(commit_) == input_.offset + 1 && previous != nullptr && previous->input->offset == input_.offset - 1;
+    const bool committed_before = commit_.sent() < handover.noticed;
+    const bool is_habit = (committed_before || only_current) && commits_ahead();
+    if (committed_before && !is_habit) return std::nullopt;
+    const std::string partition = partition_name(partition_of(input_));
+    const std::string sequel = fmt::format("{} resumed at {}.", calls_.name(handover.lookup->by.node),
+                                           entry_for(handover.lookup->reply, partition_of(input_))->offset);
+    story_.at("when it gave up partitions at " + to_string(handover.step->sent(), 3))
+        .show(previous != nullptr ? previous->writer : nullptr)
+        .show(handover.step)
+        .show(&commit_, true)
+        .show(handover.lookup);
+    if (is_habit)
+      return story_
+          .say(fmt::format("{} committed offset {} of {} before the result of offset {} was written. It gave up the "
+                           "partition in a rebalance, and {}",
+                           worker(), offset_in(commit_), partition, input_.offset, sequel))
+          .as(kEarlyCommit);
+    return story_
+        .say(fmt::format("{0} fetched {1}, and had not sent its result when the group rebalanced. {0} committed offset "
+                         "{2} when it gave up {3}, and kept running, but never wrote the result. {4}",
+                         worker(), place_text(input_), offset_in(commit_), partition, sequel))
+        .as(kDroppedAtRebalance);
+  }
+
   /// A process that has written later results has skipped the record, unless others took as long and were overtaken
   /// too.
   Explanation unfinished_at_end() {
     if (end_ == nullptr) return std::nullopt;
-    const Neighbour* const next = adjacent(commit_.by, true);
+    const Neighbour* const next = trail_.adjacent(commit_.by, true);
     if (next == nullptr) return may_have_given_up() ? std::nullopt : early_commit(kEarlyCommit, true);
-    const std::optional<Duration> slowest = trail_.longest_overtaken();
+    const std::optional<Duration> slowest = trail_.trace().longest_overtaken;
     if (!slowest) return is_still_buffered(*next) ? early_commit(kEarlyCommit, true) : std::nullopt;
     if (end_->at - fetch_.done() > *slowest * 2) return std::nullopt;
     story_.show(next->writer)
@@ -134,8 +193,7 @@ class LossReview {
   /// Whether the process can have dropped the record before it ended, so that its end explains nothing.
   bool may_have_given_up() const {
     std::set<NodeId> services;
-    for (const Call* call : service_calls(calls_, commit_.by, {Time{INT64_MIN}}))
-      services.insert(call->request->server);
+    for (const Call* call : service_calls(calls_, commit_.by, kWholeRun)) services.insert(call->request->server);
     return end_->at > commit_.sent() + kLongestBackoff ||
            std::ranges::any_of(services, [&](NodeId service) { return outage_of(service, turn()) != nullptr; });
   }
@@ -143,22 +201,21 @@ class LossReview {
   /// A producer keeps the order only within each partition of the output.
   bool is_still_buffered(const Neighbour& next) const {
     const std::optional<StoredRecord>& expected = trail_.result().expected;
-    return trail_.is_in_topic() && expected && end_->at - kLongestLinger < next.written() &&
-           std::ranges::none_of(trail_.neighbours(), [&](const Neighbour& each) {
-             return each.fetch != nullptr && each.fetch->by == commit_.by &&
-                    partition_of(*each.input) == partition_of(input_) && each.input->offset > input_.offset &&
-                    each.stored->partition == expected->partition;
-           });
+    if (!trail_.is_in_topic() || !expected || end_->at - kLongestLinger >= next.written()) return false;
+    const OutputTrace::Sequence& written = trail_.written_by(commit_.by);
+    return std::none_of(written.upper_bound(input_.offset), written.end(),
+                        [&](const auto& each) { return each.second->stored->partition == expected->partition; });
   }
 
-  /// The last event that took a server down before the end of `period`, unless it was back before its beginning.
+  /// The event that took a server down before the end of `period`, unless it was back before its beginning.
   const ProcessEvent* outage_of(NodeId server, TimeSpan period) const {
     using enum ProcessEvent::Kind;
     const ProcessEvent::Kind back = calls_.record().header.nodes[server].announces ? kReady : kStarted;
     const ProcessEvent* outage = nullptr;
     for (const ProcessEvent& event : calls_.record().events) {
       if (event.node != server || event.at > period.to) continue;
-      if (event.kind == kEnded || event.kind == kExited || event.kind == kStopping) outage = &event;
+      if (outage == nullptr && (event.kind == kEnded || event.kind == kExited || event.kind == kStopping))
+        outage = &event;
       if (event.kind == back && event.at < period.from) outage = nullptr;
     }
     return outage;
@@ -168,13 +225,13 @@ class LossReview {
   Explanation skipped_on_replay() {
     const Call& earlier = *calls_.deliveries(input_).front();
     const ProcessEvent* const end = earlier.by != commit_.by ? calls_.end_of(earlier.by) : nullptr;
-    const Neighbour* const redone = adjacent(commit_.by, false);
-    const Neighbour* const finished = adjacent(earlier.by, false);
-    if (end == nullptr || adjacent(earlier.by, true) != nullptr ||
+    const Neighbour* const redone = trail_.adjacent(commit_.by, false);
+    const Neighbour* const finished = trail_.adjacent(earlier.by, false);
+    if (end == nullptr || trail_.adjacent(earlier.by, true) != nullptr ||
         (redone != nullptr && (finished == nullptr || finished->input->offset < redone->input->offset)))
       return std::nullopt;
-    const std::vector<const Call*> before = service_calls(calls_, earlier.by, {earlier.done()});
-    const std::vector<const Call*> after = service_calls(calls_, commit_.by, {fetch_.done(), commit_.sent()});
+    const std::span<const Call* const> before = service_calls(calls_, earlier.by, {earlier.done()});
+    const std::span<const Call* const> after = service_calls(calls_, commit_.by, {fetch_.done(), commit_.sent()});
     if (before.empty() || after.empty() ||
         std::ranges::any_of(after, [](const Call* each) { return may_have_failed(*each); }))
       return std::nullopt;
@@ -196,8 +253,8 @@ class LossReview {
 
   /// When the process can have worked on the record: between the results of its neighbours.
   TimeSpan turn() const {
-    const Neighbour* const previous = adjacent(commit_.by, false);
-    const Neighbour* const next = adjacent(commit_.by, true);
+    const Neighbour* const previous = trail_.adjacent(commit_.by, false);
+    const Neighbour* const next = trail_.adjacent(commit_.by, true);
     return {previous != nullptr ? std::max(fetch_.done(), previous->written() - kPollingDelay) : fetch_.done(),
             next != nullptr ? next->written() : commit_.sent()};
   }
@@ -224,7 +281,7 @@ class LossReview {
       else if (ahead == nullptr)
         ahead = &batch;
     }
-    if (ahead == nullptr || trail_.longest_overtaken() || ahead->call->sent() - kLongestLinger > period.from ||
+    if (ahead == nullptr || trail_.trace().longest_overtaken || ahead->call->sent() - kLongestLinger > period.from ||
         period.to - kLongestLinger < period.from)
       return std::nullopt;
     story_.show(ahead);
@@ -235,13 +292,15 @@ class LossReview {
 
   Explanation blocked_service() {
     const TimeSpan period = turn();
-    const std::vector<const Call*> all = service_calls(calls_, commit_.by, {Time{}});
+    const std::span<const Call* const> all = service_calls(calls_, commit_.by, {Time{}});
     const auto goes_elsewhere = [&](const Call* each) { return each->request->server != all.front()->request->server; };
-    if (all.empty() || std::ranges::any_of(all, goes_elsewhere) || trail_.longest_overtaken()) return std::nullopt;
+    if (all.empty() || std::ranges::any_of(all, goes_elsewhere) || trail_.trace().longest_overtaken)
+      return std::nullopt;
     const std::string& service = calls_.name(all.front()->request->server);
     if (const ProcessEvent* const outage = outage_of(all.front()->request->server, period)) {
       story_.show(outage);
-      return blocked(service + " was unavailable", period);
+      const bool refuses = outage->kind == ProcessEvent::Kind::kStopping && is_endpoint(calls_.record(), outage->node);
+      return blocked(service + (refuses ? " answered 503" : " was unavailable"), period);
     }
     for (const Call* call : service_calls(calls_, commit_.by, period))
       if (!call->acknowledged()) {

@@ -1,11 +1,11 @@
 // A result that is the same in every run is recognised by its digest. If it has a timestamp, or its batch is
-// compressed, the proof is by counting: the batch has more missing records than the process had other results to put
-// into it.
+// compressed, the proof is by counting: the batches of a process have more missing records than it had other results
+// to put into them. For example, if it has fetched three records without results and has sent three batches of one
+// missing record each, the third result was sent in the third batch at the latest.
 #include "real/cause/lost_batches.h"
 
 #include <algorithm>
 #include <iterator>
-#include <set>
 
 #include "real/kafka/batches.h"
 
@@ -14,164 +14,210 @@ namespace {
 
 uint32_t key_digest(const StoredRecord& record) { return digest_of(record.key.value_or("")); }
 
-class LostBatchSearch {
- public:
-  explicit LostBatchSearch(const Trail& trail)
-      : trail_(trail), calls_(trail.calls()), in_order_(!trail.longest_overtaken()) {
-    for (const StoredRecord& each : trail.output()) {
-      contents_.emplace(key_digest(each), digest_of(each.value.value_or("")));
-      places_.emplace(each.partition, each.offset);
-    }
-    if (const std::optional<StoredRecord>& expected = trail.result().expected) learn_from(*expected);
-    list_other_losses();
-  }
+std::pair<uint32_t, uint32_t> content_digests(const StoredRecord& record) {
+  return {key_digest(record), digest_of(record.value.value_or(""))};
+}
 
-  bool is_carrier(const Batch& batch) const {
-    if (batch.partition.topic != trail_.result().output) return false;
-    if (exact_ != nullptr && batch.holds(*exact_)) return true;
-    if (trail_.neighbours().empty() || (routed_ != nullptr && routed_->partition != batch.partition.partition) ||
-        !was_fetched(trail_.input(), batch) || (in_order_ && is_after_its_turn(batch)))
-      return false;
-    // A digest alone does not show that a record is missing, because secrets in the output are masked.
-    int64_t missing = batch.is_unpacked() ? std::ssize(missing_keys(batch)) : batch.sent->records;
-    if (missing > 0) missing = std::min(missing, missing_records(batch));
-    return missing > 0 && missing > other_losses_for(batch) + other_results_for(batch);
-  }
+bool is_retry_of(const Batch& batch, const Batch& first) {
+  const auto is_repeated = [&](uint32_t value) { return std::ranges::count(batch.sent->values, value) != 0; };
+  // The oldest run records have no digests.
+  return (batch.sent->digest != 0 && batch.sent->digest == first.sent->digest) ||
+         (first.is_unpacked() && std::ranges::all_of(first.sent->values, is_repeated));
+}
 
-  bool repeats(const Batch& batch, const Batch& carrier) const {
-    if (batch.partition.topic != carrier.partition.topic) return false;
-    if (exact_ != nullptr && batch.holds(*exact_)) return true;
-    const auto is_repeated = [&](uint32_t value) { return std::ranges::count(batch.sent->values, value) != 0; };
-    // The oldest records have no digests.
-    return (batch.sent->digest != 0 && batch.sent->digest == carrier.sent->digest) ||
-           (carrier.is_unpacked() && std::ranges::all_of(carrier.sent->values, is_repeated));
-  }
-
- private:
-  struct OtherLoss {
-    const InputEntry* input;
-    const StoredRecord* expected;  ///< may be null
-  };
-
-  /// What both fault-free runs agree on also holds for this run.
-  void learn_from(const StoredRecord& expected) {
-    const auto is_equal = [&](const StoredRecord& each) {
-      return each.key == expected.key && each.value == expected.value;
-    };
-    if (std::ranges::count_if(trail_.output(2), is_equal) == 1) exact_ = &expected;
-    const auto same_key = std::ranges::find(trail_.output(2), expected.key, &StoredRecord::key);
-    if (expected.key && same_key != trail_.output(2).end() && same_key->partition == expected.partition)
-      routed_ = &expected;
-    for (const StoredRecord& each : trail_.output(1))
-      if (exact_ != nullptr) contents_.emplace(key_digest(each), digest_of(each.value.value_or("")));
-  }
-
-  /// Without a reference, any input that has no result may have lost one.
-  void list_other_losses() {
-    const std::vector<InputEntry>& input = calls_.record().input;
-    const DamagedResult& own = trail_.result();
-    for (const DamagedResult& each : trail_.evidence().damaged)
-      if (each.kind == own.kind && each.output == own.output && each.expected && !each.inputs.empty() && &each != &own)
-        other_losses_.push_back({&input[each.inputs.back()], &*each.expected});
-    if (own.expected) return;
-    std::set<size_t> known(own.inputs.begin(), own.inputs.end());
-    for (const TracedResult& each : trail_.evidence().results)
-      if (each.output.topic == own.output) known.insert(each.input);
-    for (size_t i = 0; i < input.size(); ++i)
-      if (!known.contains(i)) other_losses_.push_back({&input[i], nullptr});
-  }
-
-  bool was_fetched(const InputEntry& input, const Batch& batch) const {
-    return calls_.delivery_to(batch.call->by, input, batch.call->sent()) != nullptr;
-  }
-
-  bool follows(const InputEntry& other) const {
-    const InputEntry& own = trail_.input();
-    return other.offset > own.offset && other.partition == own.partition && other.topic == own.topic;
-  }
-
-  /// An application that keeps the order cannot send the result of a later record first.
-  bool competes(const InputEntry& other, const Batch& batch) const {
-    return !(in_order_ && follows(other)) && was_fetched(other, batch);
-  }
-
-  bool is_after_its_turn(const Batch& batch) const {
-    return std::ranges::any_of(trail_.neighbours(), [&](const Neighbour& each) {
-      return each.writer != nullptr && each.writer->by == batch.call->by && each.written() < batch.call->sent() &&
-             follows(*each.input) && each.result->output == batch.partition;
-    });
-  }
-
-  /// Of the records in an unpacked batch that could be the lost one.
-  std::vector<uint32_t> missing_keys(const Batch& batch) const {
-    std::vector<uint32_t> keys;
-    for (size_t i = 0; i < batch.sent->keys.size(); ++i)
-      if (const uint32_t key = batch.sent->keys[i];
-          !contents_.contains({key, batch.sent->values[i]}) && (routed_ == nullptr || key == key_digest(*routed_)))
-        keys.push_back(key);
-    return keys;
-  }
-
-  int64_t missing_records(const Batch& batch) const {
-    const std::vector<Batch>& all = calls_.batches();
-    if (std::ranges::any_of(all, [&](const Batch& other) { return batch.collides_with(other); }))
-      return batch.sent->records;
-    if (const int32_t partition = batch.partition.partition; batch.offset() >= 0)
-      return batch.sent->records -
-             std::distance(
-                 places_.lower_bound({partition, batch.offset()}),
-                 places_.lower_bound({partition, batch.offset() + std::max<int64_t>(batch.sent->records, 0)}));
-    const bool stored = std::ranges::any_of(all, [&](const Batch& other) {
-      return other.sent->digest == batch.sent->digest && other.partition == batch.partition && other.accepted();
-    });
-    return stored ? 0 : batch.sent->records;
-  }
-
-  int64_t other_losses_for(const Batch& batch) const {
-    return std::ranges::count_if(other_losses_, [&](const OtherLoss& each) {
-      const bool elsewhere = routed_ != nullptr && each.expected != nullptr &&
-                             (each.expected->partition != routed_->partition ||
-                              (batch.is_unpacked() && each.expected->key != routed_->key));
-      return !elsewhere && competes(*each.input, batch);
-    });
-  }
-
-  /// A result that was stored later may have been in the batch too, and then been retried or replayed.
-  int64_t other_results_for(const Batch& batch) const {
-    const std::vector<uint32_t> keys = batch.is_unpacked() ? missing_keys(batch) : std::vector<uint32_t>();
-    const bool retries = batch.call->request->field("Acks") != "0" && batch.offset() < 0;
-    std::set<size_t> inputs;
-    for (const Neighbour& each : trail_.neighbours()) {
-      if (each.written() <= batch.call->sent() || (each.result->keyed && each.result->output != batch.partition))
-        continue;
-      if (batch.is_unpacked() && std::ranges::count(keys, key_digest(*each.stored)) == 0) continue;
-      if ((retries || calls_.deliveries(*each.input).size() > 1) && competes(*each.input, batch))
-        inputs.insert(each.result->input);
-    }
-    return std::ssize(inputs);
-  }
-
-  const Trail& trail_;
-  const Calls& calls_;
-  bool in_order_;
-  const StoredRecord* exact_ = nullptr;   // the expected record, if its key and value are the same in every run
-  const StoredRecord* routed_ = nullptr;  // likewise, if its key and partition are
-  std::set<std::pair<uint32_t, uint32_t>> contents_;  // the keys and values of records that are known to be others
-  std::set<std::pair<int32_t, int64_t>> places_;      // the partitions and offsets that the output has
-  std::vector<OtherLoss> other_losses_;
-};
+/// Without a producer id, a client may put the records of a failed batch into a new one, which has another digest.
+bool may_be_rebuilt(const Batch& batch) {
+  const Exchange& request = *batch.call->request;
+  return !batch.is_unpacked() && batch.offset() < 0 && request.producer_id < 0 && request.field("Acks") != "0";
+}
 
 }  // namespace
 
-std::vector<const Batch*> batches_with_lost_result(const Trail& trail) {
-  const LostBatchSearch search(trail);
-  std::vector<const Batch*> found;
-  for (const Batch& batch : trail.calls().batches()) {
-    // Counting finds only the first attempt of a process, because its next batch may have the next results.
-    const auto first = std::ranges::find(found, batch.call->by, [](const Batch* each) { return each->call->by; });
-    const bool carries = first == found.end() ? search.is_carrier(batch) : search.repeats(batch, **first);
-    if (carries) found.push_back(&batch);
+LostBatches::LostBatches(const Evidence& evidence, const std::string& output)
+    : evidence_(evidence), calls_(evidence.calls), output_(output), trace_(evidence.trace(output)) {
+  for (const StoredRecord& each : records_of(calls_.record(), output)) {
+    stored_.insert(content_digests(each));
+    offsets_.emplace(each.partition, each.offset);
   }
+  for (const StoredRecord& each : records_of(calls_.record(), output, 2)) {
+    second_reference_.insert(content_digests(each));
+    usual_partitions_.try_emplace(each.key, each.partition);
+  }
+  for (const Neighbour& each : trace_.results) {
+    places_of_results_.push_back(place_of(*each.input));
+    fetches_of_results_.push_back(calls_.deliveries(*each.input));
+  }
+  for (const Batch& batch : calls_.batches()) {
+    if (batch.partition.topic != output) continue;
+    if (batch.accepted()) accepted_.emplace(batch.partition.partition, batch.sent->digest);
+    for (size_t i = 0; batch.is_unpacked() && i < batch.sent->keys.size(); ++i)
+      holders_.emplace(Content(batch.sent->keys[i], batch.sent->values[i]), &batch);
+  }
+  for (const Batch& batch : calls_.batches())
+    if (batch.partition.topic == output) add_gap(batch);
+  add_losses();
+}
+
+LostBatches::Place LostBatches::place_of(const InputEntry& input) {
+  return {partitions_.try_emplace(partition_of(input), partitions_.size()).first->second, input.offset};
+}
+
+int64_t LostBatches::missing_records(const Batch& batch) const {
+  const int32_t partition = batch.partition.partition;
+  const int64_t records = std::max<int64_t>(batch.sent->records, 0);
+  if (batch.offset() < 0) return accepted_.contains({partition, batch.sent->digest}) ? 0 : records;
+  const auto collides = [&](const Batch* other) { return batch.collides_with(*other); };
+  if (std::ranges::any_of(calls_.batches_to(batch.partition), collides)) return records;
+  return records - std::distance(offsets_.lower_bound({partition, batch.offset()}),
+                                 offsets_.lower_bound({partition, batch.offset() + records}));
+}
+
+/// A digest alone does not show that a record is missing, because secrets in the output are masked.
+void LostBatches::add_gap(const Batch& batch) {
+  Gap gap{&batch};
+  std::vector<Content> contents;
+  for (size_t i = 0; batch.is_unpacked() && i < batch.sent->keys.size(); ++i)
+    if (const Content content(batch.sent->keys[i], batch.sent->values[i]); !stored_.contains(content)) {
+      gap.keys.push_back(content.first);
+      contents.push_back(content);
+    }
+  gap.missing = batch.is_unpacked() ? std::ssize(gap.keys) : batch.sent->records;
+  if (gap.missing > 0) gap.missing = std::min(gap.missing, missing_records(batch));
+  if (gap.missing <= 0) return;
+  gap.recognised = batch.is_unpacked() &&
+                   std::ranges::all_of(contents, [&](const Content& each) { return second_reference_.contains(each); });
+  if (!batch.is_unpacked()) contents.emplace_back(batch.partition.partition, batch.sent->digest);
+  gap.repeats = may_be_rebuilt(batch);
+  for (const Content& content : contents) gap.repeats |= !sent_in_gaps_.insert(content).second;
+  add_stored_results(gap);
+  Producer& producer = producers_[batch.call->by];
+  producer.unpacked &= batch.is_unpacked();
+  producer.gaps.push_back(std::move(gap));
+}
+
+void LostBatches::add_stored_results(Gap& gap) {
+  const Call& write = *gap.batch->call;
+  const bool retries = write.request->field("Acks") != "0" && gap.batch->offset() < 0;
+  const auto reached_writer = [&](const Call* fetch) { return fetch->by == write.by && fetch->done() <= write.sent(); };
+  std::set<size_t> inputs;
+  for (size_t i = 0; i < trace_.results.size(); ++i) {
+    const Neighbour& each = trace_.results[i];
+    const Place& place = places_of_results_[i];
+    const bool same_partition = each.result->output.partition == gap.batch->partition.partition;
+    if (each.written() <= write.sent()) {
+      if (!same_partition || each.writer == nullptr || each.writer->by != write.by || each.writer == &write) continue;
+      int64_t& furthest = gap.furthest[place.partition];
+      furthest = std::max(furthest, place.offset);
+      continue;
+    }
+    const std::vector<const Call*>& fetches = fetches_of_results_[i];
+    if ((each.result->keyed && !same_partition) || (!retries && fetches.size() <= 1) ||
+        std::ranges::none_of(fetches, reached_writer))
+      continue;
+    const uint32_t key = key_digest(*each.stored);
+    if ((!gap.batch->is_unpacked() || std::ranges::count(gap.keys, key) != 0) &&
+        inputs.insert(each.result->input).second)
+      gap.stored_later.push_back({.input = each.result->input, .place = place, .key = key});
+  }
+}
+
+/// Without a reference, any input that has no result may have lost one.
+void LostBatches::add_losses() {
+  std::set<size_t> accounted;
+  bool has_reference = false;
+  for (const DamagedResult& each : evidence_.damaged) {
+    if (each.kind != DamagedResult::Kind::kLost || each.output != output_ || each.inputs.empty()) continue;
+    add_loss(each.inputs.back(), each.expected ? &*each.expected : nullptr);
+    accounted.insert(each.inputs.back());
+    has_reference |= each.expected.has_value();
+  }
+  for (const Neighbour& each : trace_.results) accounted.insert(each.result->input);
+  for (size_t i = 0; !has_reference && i < calls_.record().input.size(); ++i)
+    if (!accounted.contains(i)) add_loss(i, nullptr);
+  for (auto& [process, producer] : producers_) {
+    std::ranges::stable_sort(producer.losses, {}, &Rival::fetched);
+    int64_t unfilled = 0;
+    for (const Gap& gap : producer.gaps) {
+      const int64_t replayed = gap.batch->offset() >= 0 ? std::ssize(gap.stored_later) : 0;
+      if (!gap.repeats) unfilled += std::max<int64_t>(gap.missing - replayed, 0);
+    }
+    producer.adds_up = unfilled <= std::ssize(producer.losses);
+  }
+}
+
+void LostBatches::add_loss(size_t input, const StoredRecord* expected) {
+  const InputEntry& entry = calls_.record().input[input];
+  const Place place = place_of(entry);
+  std::set<Incarnation> readers;
+  for (const Call* fetch : calls_.deliveries(entry))
+    if (readers.insert(fetch->by).second)
+      producers_[fetch->by].losses.push_back(
+          {input, place, fetch->done(), expected, expected != nullptr ? key_digest(*expected) : 0});
+}
+
+/// What both fault-free runs agree on also holds for this run: here the key and the value.
+bool LostBatches::is_exact(const DamagedResult& lost) const {
+  return lost.expected && second_reference_.count(content_digests(*lost.expected)) == 1;
+}
+
+/// Likewise, the key and its partition.
+bool LostBatches::is_routed(const DamagedResult& lost) const {
+  if (!lost.expected || !lost.expected->key) return false;
+  const auto usual = usual_partitions_.find(lost.expected->key);
+  return usual != usual_partitions_.end() && usual->second == lost.expected->partition;
+}
+
+const Batch* LostBatches::first_carrier(const Producer& producer, const DamagedResult& lost) const {
+  const StoredRecord* const expected = lost.expected ? &*lost.expected : nullptr;
+  const auto own = std::ranges::find_if(producer.losses, [&](const Rival& each) {
+    return each.input == lost.inputs.front() && each.expected == expected;
+  });
+  if (own == producer.losses.end()) return nullptr;
+  const bool in_order = !trace_.longest_overtaken;
+  const bool exact = is_exact(lost);
+  const bool routed = is_routed(lost);
+  const bool by_key = routed && producer.unpacked;
+  // An application that keeps the order cannot send the result of a later record first.
+  const auto competes = [&](const Rival& other) {
+    return !(in_order && other.place.follows(own->place)) && !(by_key && other.key != own->key) &&
+           !(routed && other.expected != nullptr && other.expected->partition != expected->partition);
+  };
+  auto next = producer.losses.begin();
+  int64_t rivals = 0;  // the competing losses that the process has fetched
+  int64_t taken = 0;   // those of them that were in earlier gaps
+  for (const Gap& gap : producer.gaps) {
+    const Time sent = gap.batch->call->sent();
+    if (routed && gap.batch->partition.partition != expected->partition) continue;
+    for (; next != producer.losses.end() && next->fetched <= sent; ++next)
+      if (next != own && competes(*next)) ++rivals;
+    const int64_t missing =
+        by_key ? std::min<int64_t>(gap.missing, std::ranges::count(gap.keys, own->key)) : gap.missing;
+    const int64_t room = missing - std::ranges::count_if(gap.stored_later, competes);
+    const auto furthest = gap.furthest.find(own->place.partition);
+    const bool passed = in_order && furthest != gap.furthest.end() && furthest->second > own->place.offset;
+    const bool possible = own->fetched <= sent && !passed && !(exact && gap.recognised);
+    if (possible && room > (gap.repeats ? rivals : rivals - taken)) return gap.batch;
+    if (room > 0 && !gap.repeats && producer.adds_up) taken = std::min(rivals, taken + room);
+  }
+  return nullptr;
+}
+
+std::vector<const Batch*> LostBatches::carriers_of(const DamagedResult& lost) const {
+  std::vector<const Batch*> found;
+  if (is_exact(lost)) {
+    const auto holders = holders_.equal_range(content_digests(*lost.expected));
+    for (auto each = holders.first; each != holders.second; ++each) found.push_back(each->second);
+  }
+  if (!found.empty() || lost.inputs.size() != 1 || trace_.results.empty()) return found;
+  // Counting finds only the first attempt of a process, because its next batch may have the next results.
+  for (const auto& [process, producer] : producers_) {
+    const Batch* const first = first_carrier(producer, lost);
+    if (first == nullptr) continue;
+    for (const Batch* batch : calls_.batches_to(first->partition))
+      if (batch == first || (batch > first && batch->call->by == process && is_retry_of(*batch, *first)))
+        found.push_back(batch);
+  }
+  std::ranges::sort(found);
   return found;
 }
 

@@ -12,6 +12,7 @@ Explanation explain_skipped_input(const Trail& trail);
 Explanation explain_loss(const Trail& trail);
 Explanation explain_lost_request(const Trail& trail);
 Explanation explain_lost_file_write(const Trail& trail);
+Explanation explain_needless_replay(const Trail& trail);
 Explanation explain_duplicate(const Trail& trail);
 Explanation explain_repeated_effect(const Trail& trail);
 Explanation explain_stale_state(const Trail& trail);
@@ -20,11 +21,6 @@ Explanation explain_late_transaction_end(const Trail& trail);
 Explanation explain_reused_offset(const Trail& trail);
 Explanation explain_reordering(const Calls& calls, const ResultPair& pair);
 Explanation explain_stall(const Calls& calls, const Obstacle& obstacle);
-
-/// In place of all those, for a Flink job. The cause is "unknown" if none of its own patterns fits.
-scenarios::FailureCause explain_flink_failure(const Evidence& evidence,
-                                              const std::vector<const DamagedResult*>& examined,
-                                              const std::optional<Obstacle>& obstacle);
 
 /// Adds who took an HTTP request or a command, and its outcome. Adds nothing for a Kafka record.
 void tell_request(const Calls& calls, const InputEntry& input, Story& story);

@@ -36,8 +36,8 @@ struct RequestHandling {
   }
 
   const ProcessEvent* end = nullptr;
-  std::vector<const Call*> stores;  ///< its calls to services until it replied
-  std::set<std::string> topics;     ///< that its program ever wrote
+  std::span<const Call* const> stores;  ///< its calls to services until it replied
+  std::set<std::string> topics;         ///< that its program ever wrote
   const Batch* failed = nullptr;
   bool produced = false;   ///< a broker has accepted any of its records
   bool delivered = false;  ///< and among them the lost one
@@ -78,6 +78,7 @@ Explanation explain_lost_request(const Trail& trail) {
     return std::nullopt;
   const std::string& name = calls.name(input.request->server);
   Story story(calls, {});
+  story.about(input.request->server);
   tell_request(calls, input, story);
   story.show(handling.stores.empty() ? nullptr : handling.stores.back())
       .show(handling.failed, true)

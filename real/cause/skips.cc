@@ -12,11 +12,7 @@ namespace {
 /// Whether each process that got the record was interrupted before it came to a later one or to a commit.
 bool was_left_unfinished(const Trail& trail, const InputEntry& input) {
   return std::ranges::none_of(trail.calls().deliveries(input), [&](const Call* fetch) {
-    return commit_after(trail.calls(), *fetch, input) != nullptr ||
-           std::ranges::any_of(trail.neighbours(), [&](const Neighbour& each) {
-             return each.fetch != nullptr && each.fetch->by == fetch->by &&
-                    partition_of(*each.input) == partition_of(input) && each.input->offset > input.offset;
-           });
+    return commit_after(trail.calls(), *fetch, input) != nullptr || trail.adjacent(fetch->by, true) != nullptr;
   });
 }
 
@@ -24,9 +20,9 @@ bool was_left_unfinished(const Trail& trail, const InputEntry& input) {
 Explanation start_behind(const Trail& trail, const InputEntry& input, const Call& listed, int64_t end) {
   const Calls& calls = trail.calls();
   const TopicPartition partition = partition_of(input);
-  const Call* const resumed = calls.first("Fetch", [&](const Call& call) {
-    return call.by == listed.by && call.sent() >= listed.done() && entry_for(call.request, partition) != nullptr;
-  });
+  const std::span<const Call* const> later = calls.sent_by(listed.by, "Fetch", {listed.done()});
+  const auto first = std::ranges::find_if(later, [&](const Call* each) { return entry_for(each->request, partition); });
+  const Call* const resumed = first == later.end() ? nullptr : *first;
   if (resumed == nullptr || entry_for(resumed->request, partition)->offset != end ||
       calls.delivery_to(listed.by, input, Time::never()) != nullptr)
     return std::nullopt;
@@ -73,11 +69,10 @@ Explanation explain_skipped_input(const Trail& trail) {
   });
   if (skipped == trail.result().inputs.end()) return std::nullopt;
   const InputEntry& input = calls.record().input[*skipped];
-  for (const Call& call : calls.all())
-    if (const PartitionEntry* const end =
-            call.api() == "ListOffsets" ? entry_for(call.reply, partition_of(input)) : nullptr;
+  for (const Call* call : calls.of("ListOffsets"))
+    if (const PartitionEntry* const end = entry_for(call->reply, partition_of(input));
         end != nullptr && end->offset > input.offset)
-      if (Explanation found = start_behind(trail, input, call, end->offset)) return found;
+      if (Explanation found = start_behind(trail, input, *call, end->offset)) return found;
   return std::nullopt;
 }
 

@@ -14,6 +14,8 @@ namespace {
 constexpr size_t kFewestLoopExits = 3;
 /// A request counts as missing only if the client has had this long to send it.
 constexpr Duration kShortestSilence = 20_s;
+/// A consumer that works sends a fetch or a heartbeat at least this often.
+constexpr Duration kLongestIdleness = 5_s;
 
 class StallReview {
  public:
@@ -27,6 +29,7 @@ class StallReview {
     for (const auto& [node, process] : latest_) {
       if ((obstacle_.node != kNoNode && node != obstacle_.node) || calls_.end_of(process) != nullptr) continue;
       if (Explanation found = dead_coordinator(process)) return found;
+      if (Explanation found = no_reconnect(process)) return found;
       if (Explanation found = unfinished_rebalance(process)) return found;
       if (Explanation found = interrupted_restore(process)) return found;
       if (Explanation found = no_retry(process)) return found;
@@ -86,6 +89,35 @@ class StallReview {
           .as(kDeadCoordinator);
     }
     return std::nullopt;
+  }
+
+  /// The consumer was at work until its broker went down, and has sent nothing since that came back.
+  Explanation no_reconnect(Incarnation process) {
+    using enum ProcessEvent::Kind;
+    const Call* last = nullptr;
+    for (const char* api : {"Fetch", "Heartbeat", "ConsumerGroupHeartbeat", "JoinGroup", "OffsetCommit"})
+      if (const std::span<const Call* const> own = calls_.sent_by(process, api);
+          !own.empty() && (last == nullptr || own.back()->sent() > last->sent()))
+        last = own.back();
+    if (last == nullptr) return std::nullopt;
+    const ProcessEvent* down = nullptr;
+    const ProcessEvent* back = nullptr;
+    for (const ProcessEvent& event : record_.events) {
+      if (event.node != last->request->server || event.at < last->sent() || back != nullptr) continue;
+      if (down == nullptr && (event.kind == kEnded || event.kind == kExited)) down = &event;
+      if (down != nullptr && event.kind == kStarted) back = &event;
+    }
+    if (back == nullptr || down->at > last->sent() + kLongestIdleness || !is_long_ago(back->at)) return std::nullopt;
+    const std::string& worker = calls_.name(process.node);
+    return story_.show(last)
+        .show(down)
+        .show(back)
+        .note(record_.ending.ended, process.node, "has not consumed again", true)
+        .say(fmt::format("{0} was down for {1}, and refused the connections of {2}. In the {3} after its restart, {2} "
+                         "neither fetched nor rejoined its group, and kept running.",
+                         calls_.name(down->node), for_people(back->at - down->at), worker, silence_since(back->at)))
+        .say(outcome())
+        .as(kNoReconnect);
   }
 
   Explanation unfinished_rebalance(Incarnation process) {

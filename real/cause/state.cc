@@ -49,9 +49,9 @@ bool restores_state(const Calls& calls, const Call& call) {
 
 /// Whether the process can have loaded state from a service, or from a topic that is not an input.
 bool may_have_restored(const Calls& calls, Incarnation process) {
-  return std::ranges::any_of(calls.all(), [&](const Call& call) {
-    return call.by == process && (call.api() == kServiceApi || restores_state(calls, call));
-  });
+  return !service_calls(calls, process, kWholeRun).empty() ||
+         std::ranges::any_of(calls.sent_by(process, "Fetch"),
+                             [&](const Call* each) { return restores_state(calls, *each); });
 }
 
 /// A process takes a partition over behind a record that was fetched and committed, and is never fetched again.
@@ -66,13 +66,15 @@ Takeover takeover_behind(const Calls& calls, const InputEntry& input) {
   const std::vector<const Call*> fetches = calls.deliveries(input);
   const Call* const commit = fetches.empty() ? nullptr : commit_after(calls, *fetches.back(), input);
   if (commit == nullptr) return {};
-  const auto assigned = std::ranges::find_if(calls.all(), [&](const Call& call) {
-    return call.by == commit->by && call.done() > commit->sent() && call.acknowledged() && call.reply->assignment;
-  });
+  Time assigned = Time::never();
+  for (const char* api : {"SyncGroup", "ConsumerGroupHeartbeat", "StreamsGroupHeartbeat"})
+    for (const Call* call : calls.sent_by(commit->by, api))
+      if (call->done() > commit->sent() && call->acknowledged() && call->reply->assignment)
+        assigned = std::min(assigned, call->done());
   return {&input, fetches.back(), commit, calls.first("OffsetFetch", [&](const Call& call) {
             const PartitionEntry* const entry = entry_for(call.reply, partition_of(input));
             return entry != nullptr && entry->offset > input.offset && call.request->group == commit->request->group &&
-                   (call.by != commit->by || (assigned != calls.all().end() && assigned->done() <= call.sent()));
+                   (call.by != commit->by || assigned <= call.sent());
           })};
 }
 

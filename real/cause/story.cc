@@ -74,6 +74,7 @@ void Story::add(const Exchange& exchange, bool decisive) {
 Story& Story::show(const Call* call, bool decisive) {
   if (call == nullptr || std::ranges::count(shown_, call) != 0) return *this;
   shown_.push_back(call);
+  if (node_ == kNoNode) node_ = call->by.node;
   const PartitionEntry* const fetched = call->api() == "Fetch" ? entry_for(call->reply, subject_) : nullptr;
   const bool only_reply = fetched != nullptr && fetched->records > 0;
   if (!only_reply) {
@@ -105,6 +106,9 @@ Story& Story::show(const ProcessEvent* event, bool decisive) {
   using enum ProcessEvent::Kind;
   if (event == nullptr || std::ranges::count(shown_, event) != 0) return *this;
   shown_.push_back(event);
+  if (interruption_ == nullptr && event->kind != kResumed && event->kind != kStarted) interruption_ = event;
+  if (event->kind == kStopping && is_endpoint(calls_.record(), event->node))
+    return note(event->at, event->node, "begins to answer 503", decisive);
   return note(event->at, event->node,
               event->kind == kPaused    ? "is paused"
               : event->kind == kResumed ? "resumes"
@@ -119,9 +123,56 @@ Story& Story::note(Time at, NodeId node, std::string text, bool decisive) {
   return *this;
 }
 
+Story& Story::about(NodeId node) {
+  node_ = node;
+  return *this;
+}
+
+Story& Story::at(std::string moment) {
+  moment_ = std::move(moment);
+  return *this;
+}
+
+std::string Story::moment() const {
+  using enum ProcessEvent::Kind;
+  if (!moment_.empty()) return moment_;
+  if (interruption_ == nullptr) {
+    const auto decisive = std::ranges::find(steps_, true, &scenarios::DiagramStep::decisive);
+    return decisive == steps_.end() ? "" : fault_moment(calls_.record(), decisive->at);
+  }
+  const ProcessEvent& event = *interruption_;
+  std::string what = event.kind == kPaused ? "was paused" : ending_text(event);
+  if (event.kind == kStopping && is_endpoint(calls_.record(), event.node)) what = "began to answer 503";
+  return fmt::format("when {} {} at {}", event.node == node_ ? "it" : calls_.name(event.node), what,
+                     to_string(event.at, 3));
+}
+
 scenarios::FailureCause Story::as(const Pattern& pattern) {
   std::ranges::stable_sort(steps_, {}, &scenarios::DiagramStep::at);
-  return {std::string(pattern.name), std::string(pattern.title), text_, std::string(pattern.cure), steps_};
+  return {.pattern = std::string(pattern.name),
+          .title = std::string(pattern.title),
+          .story = text_,
+          .cure = std::string(pattern.cure),
+          .steps = steps_,
+          .node = node_ == kNoNode ? "" : calls_.name(node_),
+          .moment = moment()};
+}
+
+const faults::LedgerEntry* latest_fault(const Record& record, Time at) {
+  const faults::LedgerEntry* latest = nullptr;
+  for (const faults::LedgerEntry& fault : record.faults.ledger)
+    if (fault.started && fault.start <= at && (latest == nullptr || fault.start >= latest->start)) latest = &fault;
+  return latest;
+}
+
+std::string fault_moment(const Record& record, Time at) {
+  const faults::LedgerEntry* const fault = latest_fault(record, at);
+  return fault == nullptr ? "" : fmt::format("under the fault `{}`", fault->id);
+}
+
+bool is_endpoint(const Record& record, NodeId node) {
+  const Stream* const calls = record.stream(record.header.nodes[node].role, false);
+  return calls != nullptr && calls->kind == Stream::Kind::kCalls;
 }
 
 std::string place_text(const InputEntry& input) {

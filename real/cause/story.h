@@ -29,19 +29,34 @@ class Story {
   Story& show(const Batch* batch, bool decisive = false);
   Story& show(const ProcessEvent* event, bool decisive = false);
   Story& note(Time at, NodeId node, std::string text, bool decisive = false);
+  /// By default, the story is about the sender of the first call that it shows, and about the first kill, signal or
+  /// pause, or else the latest fault.
+  Story& about(NodeId node);
+  Story& at(std::string moment);
 
   scenarios::FailureCause as(const Pattern& pattern);
 
  private:
   void add(const Exchange& exchange, bool decisive);
   std::string details(const Exchange& exchange) const;
+  std::string moment() const;
 
   const Calls& calls_;
   TopicPartition subject_;
+  NodeId node_ = kNoNode;
+  std::string moment_;
+  const ProcessEvent* interruption_ = nullptr;
   std::string text_;
   std::vector<const void*> shown_;
   std::vector<scenarios::DiagramStep> steps_;
 };
+
+/// The fault that had begun last at `at`; null if none had.
+const faults::LedgerEntry* latest_fault(const Record& record, Time at);
+/// "under the fault `crash`"; "" if no fault had begun.
+std::string fault_moment(const Record& record, Time at);
+/// Whether the node is an HTTP endpoint whose calls are an output. It answers 503 while it is stopped.
+bool is_endpoint(const Record& record, NodeId node);
 
 /// "offset 12 of orders/2".
 std::string place_text(const InputEntry& input);

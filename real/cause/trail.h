@@ -5,27 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "real/cause/calls.h"
-#include "real/cause/damage.h"
+#include "real/cause/evidence.h"
 
 namespace wavetank::real {
-
-struct Evidence {
-  const Calls& calls;
-  const std::vector<TracedResult>& results;
-  const std::vector<DamagedResult>& damaged;
-};
-
-/// A result of another input record in the same output.
-struct Neighbour {
-  const TracedResult* result = nullptr;
-  const InputEntry* input = nullptr;
-  const StoredRecord* stored = nullptr;
-  const Call* fetch = nullptr;   ///< that led to it; null if several can have
-  const Call* writer = nullptr;  ///< null if no reply shows it, or the output is no topic
-
-  Time written() const { return writer != nullptr ? writer->sent() : stored->written; }
-};
 
 class Trail {
  public:
@@ -48,10 +30,12 @@ class Trail {
 
   /// The batches that are proven to have carried the result or a copy, in the order of their sending.
   const std::vector<const Batch*>& batches() const { return batches_; }
-  const std::vector<Neighbour>& neighbours() const { return neighbours_; }
-  /// The longest that a record took which a later one of its partition overtook within a process. Nothing if the
-  /// application kept their order.
-  std::optional<Duration> longest_overtaken() const;
+  /// The results in the same output that name their input record. Empty unless this one does so too.
+  const OutputTrace& trace() const { return trace_; }
+  /// Those of them whose input a process has fetched from the same partition, by the offset of that input.
+  const OutputTrace::Sequence& written_by(Incarnation process) const;
+  /// The result that a process wrote for the nearest later or earlier record of the partition; null if there is none.
+  const Neighbour* adjacent(Incarnation process, bool later) const;
 
   /// "result of offset 12 of orders/2", or "result trip=t-1 in trips".
   std::string name() const;
@@ -59,19 +43,18 @@ class Trail {
   std::string consequence() const;
 
  private:
-  void find_neighbours();
   const Batch* batch_with(const StoredRecord& stored) const;
 
   const Evidence& evidence_;
   const DamagedResult& result_;
+  const OutputTrace& trace_;
   bool in_topic_ = true;
-  std::vector<Neighbour> neighbours_;
   std::vector<const Batch*> batches_;
 };
 
 /// The first commit beyond `input` that followed `fetch` in its process and took effect; null if there is none.
 const Call* commit_after(const Calls& calls, const Call& fetch, const InputEntry& input);
 /// The requests of a process to services other than Kafka.
-std::vector<const Call*> service_calls(const Calls& calls, Incarnation process, TimeSpan period);
+std::span<const Call* const> service_calls(const Calls& calls, Incarnation process, TimeSpan period);
 
 }  // namespace wavetank::real

@@ -15,10 +15,18 @@ bool overtakes(const Call& call, const Call& late) {
          call.sent() + call.request->delay < late.sent() + late.request->delay && call.accepted();
 }
 
+/// The retry that ended the transaction for which `late` was meant; null if none overtook it.
+const Call* overtaking_end(const Calls& calls, const Call& late) {
+  const Call* latest = nullptr;
+  for (const Call* each : calls.sent_by(late.by, "EndTxn", {late.sent(), late.sent() + late.request->delay}))
+    if (overtakes(*each, late)) latest = each;
+  return latest;
+}
+
 /// The late EndTxn must have separated the result from its offset, and in the direction that explains the damage.
 Explanation split_transaction(const Trail& trail, const Call& late) {
   const Calls& calls = trail.calls();
-  const Call* const previous_end = calls.last("EndTxn", [&](const Call& call) { return overtakes(call, late); });
+  const Call* const previous_end = overtaking_end(calls, late);
   if (previous_end == nullptr) return std::nullopt;
   const auto is_hit = [&](const Call& call) { return overtakes(call, late) && call.sent() > previous_end->sent(); };
   const auto write = std::ranges::find_if(trail.batches(), [&](const Batch* each) { return is_hit(*each->call); });
@@ -87,19 +95,18 @@ bool may_have_failed(const Call& call) {
 
 Explanation explain_late_transaction_end(const Trail& trail) {
   if (!is_lost_or_duplicated(trail) || !trail.owns_inputs()) return std::nullopt;
-  for (const Call& call : trail.calls().all())
-    if (call.api() == "EndTxn" && call.request->delay > 0_s && call.accepted())
-      if (Explanation found = split_transaction(trail, call)) return found;
+  for (const Call* call : trail.calls().of("EndTxn"))
+    if (call->request->delay > 0_s && call->accepted())
+      if (Explanation found = split_transaction(trail, *call)) return found;
   return std::nullopt;
 }
 
 Explanation explain_reused_offset(const Trail& trail) {
   if (!is_lost_or_duplicated(trail)) return std::nullopt;
   for (const Batch* own : trail.batches())
-    for (const Batch& other : trail.calls().batches())
-      if (own->collides_with(other))
-        if (Explanation found = reused_offset(trail, *std::min(own, &other), *std::max(own, &other), *own))
-          return found;
+    for (const Batch* other : trail.calls().batches_to(own->partition))
+      if (own->collides_with(*other))
+        if (Explanation found = reused_offset(trail, *std::min(own, other), *std::max(own, other), *own)) return found;
   return std::nullopt;
 }
 
@@ -119,19 +126,20 @@ Explanation explain_reordering(const Calls& calls, const ResultPair& pair) {
              return other.call != retry && other.offset() >= 0 && other.sent->digest == batch.sent->digest;
            });
   };
-  const auto failed = std::ranges::find_if(calls.batches(), [&](const Batch& batch) {
-    return batch.call->by == overtaking->by && batch.partition == output && batch.call->sent() < overtaking->sent() &&
-           (!batch.accepted() || batch.call->done() > overtaking->done()) && carried(batch);
+  const std::span<const Batch* const> batches = calls.batches_to(output);
+  const auto failed = std::ranges::find_if(batches, [&](const Batch* batch) {
+    return batch->call->by == overtaking->by && batch->call->sent() < overtaking->sent() &&
+           (!batch->accepted() || batch->call->done() > overtaking->done()) && carried(*batch);
   });
-  if (failed == calls.batches().end()) return std::nullopt;
+  if (failed == batches.end()) return std::nullopt;
   return Story(calls, output)
-      .show(&*failed)
+      .show(*failed)
       .show(overtaking, true)
       .show(retry)
       .say(fmt::format(
           "{} sent the result of {} in a Produce that {}. A later Produce succeeded first, so the result of "
           "offset {} stands before it in {}.",
-          calls.name(overtaking->by.node), place_text(late), failure_text(*failed),
+          calls.name(overtaking->by.node), place_text(late), failure_text(**failed),
           calls.record().input[pair.first.input].offset, partition_name(output)))
       .as(kOvertakenRetry);
 }

@@ -60,11 +60,16 @@ void check_sizes(const pipeline::ExpectedOutput& expect, const verify::Verificat
 /// Ranges have the places of input records, and a row may have an id in its key.
 void trace_damage(const Record& record, const verify::OutputResult& output, const std::string& id_field,
                   OutputJudgement& judgement) {
+  // A range that was joined from several also spans intact records.
+  const auto holds = [](const verify::Range& range, int64_t offset) {
+    const bool dense = static_cast<int64_t>(range.records) == range.last - range.first + 1;
+    return offset == range.first || (dense && offset > range.first && offset <= range.last);
+  };
   for (const verify::Range& range : output.ranges)
     for (size_t index = 0; index < record.input.size(); ++index)
       if (const InputEntry& input = record.input[index];
           (range.kind == verify::Range::Kind::kLost || range.kind == verify::Range::Kind::kChanged) &&
-          input.topic == range.source && input.partition == range.partition && input.offset == range.first)
+          input.topic == range.source && input.partition == range.partition && holds(range, input.offset))
         (range.kind == verify::Range::Kind::kLost ? judgement.lost : judgement.wrong).push_back(index);
   using enum verify::RowDifference::Kind;
   for (const verify::RowDifference& row : output.rows) {

@@ -13,8 +13,8 @@
 #include "faults/judge.h"
 #include "faults/recovery_outage.h"
 #include "faults/waiver.h"
-#include "real/cause/cause.h"
 #include "real/judge/account.h"
+#include "real/judge/causes.h"
 #include "real/judge/client_facts.h"
 #include "real/judge/flink_account.h"
 #include "real/judge/strict.h"
@@ -194,14 +194,13 @@ void excuse_power_failure(const Record& record, scenarios::RunResult& run) {
   for (Finding& finding : run.findings)
     if (finding.verdict == Verdict::kViolated || finding.verdict == Verdict::kHolds)
       faults::waive_finding(finding, reason);
-  if (run.real) run.real->cause.reset();
   run.trouble = "The application is not to blame: " + reason + ".\nUse three brokers, and cut the power of one.\n";
 }
 
 struct CheckedData {
   OutputJudgement output;
   Damage damage = {};
-  bool damaged = false;  ///< a check of the output is violated
+  std::vector<std::string> checks = {};  ///< those of the output
 };
 
 /// Adds every finding about the input and the output to `run`.
@@ -212,7 +211,7 @@ Result<CheckedData> check_data(const OutputJudge& experiment, const Calls& calls
   CheckedData data{std::move(*output)};
   doubt_flink_input(calls.record(), data.output.damaged, run);
   data.damage = judge_strictly(experiment.scenario(), calls, data.output, run);
-  data.damaged = std::ranges::count(run.findings, Verdict::kViolated, &Finding::verdict) != 0;
+  for (const Finding& finding : run.findings) data.checks.push_back(finding.invariant);
   if (!calls.record().header.inputs.empty()) run.findings.push_back(check_input_count(calls.record()));
   return data;
 }
@@ -296,13 +295,7 @@ scenarios::RunResult judge(const OutputJudge& experiment, const Record& record) 
   const Calls calls(record);
   const Result<CheckedData> data = check_data(experiment, calls, !obstacle, run);
   if (!data) return set_up_failure(scenario, header.seed, data.error());
-  const auto& [output, damage, damaged] = *data;
-  if (const bool stuck = obstacle && !obstacle->of_kafka; damaged || stuck) {
-    if (damaged) run.real->cause = experiment.explain_hop(record, damage, output.results);
-    if (!run.real->cause)
-      run.real->cause = explain_failure(calls, damage, output.results, stuck ? obstacle : std::nullopt);
-    name_library_settings(run.real->clients, *run.real->cause);
-  }
+  const OutputJudgement& output = data->output;
   judge_exits(scenario, run.real->exits.size(), run);
   const TimedRun timing{output.times, run.ledger, ending.input_ended,
                         ending.ended, !obstacle,  &output.times_without_faults};
@@ -326,6 +319,8 @@ scenarios::RunResult judge(const OutputJudge& experiment, const Record& record) 
   describe_flink_job(record, run);
   if (!header.digest.empty()) note_virtual_time(scenario, record, run);
   run.outcome = scenarios::outcome_of(run.findings);
+  run.real->causes = causes_of({experiment, calls, output.results, data->damage, data->checks, obstacle}, run);
+  if (!run.real->causes.empty()) run.real->cause = run.real->causes.front();
   return run;
 }
 

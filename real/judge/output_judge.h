@@ -10,14 +10,16 @@
 
 namespace wavetank::real {
 
+class Calls;
+
 struct OutputJudgement {
-  SinkTimes times;                         ///< empty if they could not be measured
-  uint64_t missing = 0;                    ///< results that more output could still make right
-  std::vector<TracedResult> results = {};  ///< in the order of each partition of each output
-  std::vector<size_t> lost = {};           ///< as in Damage
-  std::vector<size_t> wrong = {};
-  SinkTimes times_without_faults = {};  ///< of the first reference run, if there is one
-  std::vector<DamagedResult> damaged = {};
+  SinkTimes times;                          ///< empty if they could not be measured
+  uint64_t missing = 0;                     ///< results that more output could still make right
+  std::vector<TracedResult> results = {};   ///< in the order of each partition of each output
+  std::vector<size_t> lost = {};            ///< ascending indices into Record::input
+  std::vector<size_t> wrong = {};           ///< likewise
+  SinkTimes times_without_faults = {};      ///< of the first reference run, if there is one
+  std::vector<DamagedResult> damaged = {};  ///< if the verdict describes them; it then replaces `lost` and `wrong`
 };
 
 class OutputJudge {
@@ -31,11 +33,10 @@ class OutputJudge {
   /// output is no violation. Reads nothing but the scenario and the record. Fails if the output cannot be interpreted.
   virtual Result<OutputJudgement> judge_output(const Record& record, bool caught_up,
                                                scenarios::RunResult& run) const = 0;
-  /// The cause of `damage` with the program at which it arose; nothing unless there are several programs.
-  virtual std::optional<scenarios::FailureCause> explain_hop(const Record& /*record*/, const Damage& /*damage*/,
-                                                             const std::vector<TracedResult>& /*results*/) const {
-    return std::nullopt;
-  }
+  /// One cause for each of `damaged`. By default, the requests alone must prove it.
+  virtual std::vector<scenarios::FailureCause> explain_damage(const Calls& calls,
+                                                              const std::vector<DamagedResult>& damaged,
+                                                              const std::vector<TracedResult>& results) const;
 
  private:
   const scenarios::Scenario& scenario_;

@@ -9,6 +9,7 @@
 #include <set>
 
 #include "real/cause/cause.h"
+#include "real/cause/replays.h"
 #include "real/cause/story.h"
 #include "real/record/flow.h"
 
@@ -16,8 +17,6 @@ namespace wavetank::real {
 namespace {
 
 constexpr size_t kMostStrictWitnesses = 5;
-/// Each is examined against all calls of the run.
-constexpr size_t kMostExaminedCopies = 5000;
 
 struct StrictCheck {
   std::string_view name;
@@ -28,6 +27,9 @@ struct StrictCheck {
 constexpr StrictCheck kDuplicatesCheck{scenarios::kNeedlessDuplicates,
                                        "A result is written twice only after a replay or a failed send.",
                                        "written twice although the input was fetched once and no send failed"};
+constexpr StrictCheck kReplayCheck{scenarios::kNeedlessReplay,
+                                   "A worker that was told the committed offset writes no result from below it again.",
+                                   "written again by a worker that had read from below the committed offset"};
 constexpr StrictCheck kOrderCheck{
     scenarios::kReordering,
     "Results first appear in the order of their input partition, within each partition of the output.",
@@ -68,10 +70,60 @@ std::vector<ResultPair> apply_check(const StrictCheck& check, std::vector<Result
   return pairs;
 }
 
-std::vector<ResultPair> needless_among(std::vector<ResultPair> copies, const Calls& calls) {
-  copies.resize(std::min(copies.size(), kMostExaminedCopies));
-  std::erase_if(copies, [&](const ResultPair& each) { return !is_needless(calls, each); });
-  return copies;
+/// Only those of findings that are still violated. A result that names no check belongs to the first of them.
+std::vector<DamagedResult> described_damage(const OutputJudgement& output, const scenarios::RunResult& run) {
+  const std::vector<std::string> violated = scenarios::violated_by(run);
+  if (violated.empty()) return {};
+  std::vector<DamagedResult> damaged = output.damaged;
+  for (DamagedResult& each : damaged)
+    if (each.check.empty()) each.check = violated.front();
+  std::erase_if(damaged, [&](const DamagedResult& each) { return std::ranges::count(violated, each.check) == 0; });
+  return damaged;
+}
+
+void add_copies(const std::vector<ResultPair>& copies, std::string_view check, const Record& record, Damage& damage) {
+  for (const ResultPair& pair : copies)
+    damage.results.emplace_back(as_damaged(DamagedResult::Kind::kDuplicated, {pair.first, pair.second}, record)).check =
+        check;
+}
+
+/// For a verdict that describes no result, and has one guarantee for all outputs.
+Damage traced_damage(const OutputJudgement& output, const std::vector<ResultPair>& copies, const Record& record,
+                     const scenarios::RunResult& run) {
+  const auto guarantee = std::ranges::find(run.findings, Verdict::kViolated, &Finding::verdict);
+  if (guarantee == run.findings.end()) return {};
+  Damage damage{results_of_inputs(guarantee->lost > 0 ? output.lost : std::vector<size_t>(), output.wrong,
+                                  output.results, record)};
+  for (DamagedResult& each : damage.results) each.check = guarantee->invariant;
+  if (guarantee->invariant == "exactly-once") add_copies(copies, guarantee->invariant, record, damage);
+  return damage;
+}
+
+/// Says that a check, if it has just added its finding, has not seen all copies.
+void doubt_unexamined(std::string_view check, size_t copies, scenarios::RunResult& run) {
+  if (copies <= kMostExaminedCopies || run.findings.empty() || run.findings.back().invariant != check) return;
+  Finding& finding = run.findings.back();
+  finding.waivers.push_back(fmt::format("only {} of {} duplicates were examined", kMostExaminedCopies, copies));
+  if (finding.verdict == Verdict::kViolated) return;
+  finding.verdict = Verdict::kWaived;
+  finding.summary = finding.waivers.back();
+}
+
+/// A replay that only may be needless is a caveat.
+std::vector<ResultPair> needless_replays(const std::vector<ResultPair>& copies, const Calls& calls,
+                                         scenarios::RunResult& run) {
+  if (copies.empty()) return {};
+  const ReplayReview review(calls);
+  std::vector<ResultPair> needless;
+  std::string excused;
+  for (const ResultPair& pair : copies) {
+    const std::optional<Rewind> rewind = review.rewind_behind(pair);
+    if (rewind && rewind->excuse.empty()) needless.push_back(pair);
+    if (rewind && !rewind->excuse.empty() && excused.empty())
+      excused = fmt::format("{} That is no failure, because {}.", review.describe(*rewind), rewind->excuse);
+  }
+  if (!excused.empty()) run.caveats.push_back(std::move(excused));
+  return needless;
 }
 
 }  // namespace
@@ -79,23 +131,34 @@ std::vector<ResultPair> needless_among(std::vector<ResultPair> copies, const Cal
 Damage judge_strictly(const scenarios::Scenario& scenario, const Calls& calls, const OutputJudgement& output,
                       scenarios::RunResult& run) {
   const Record& record = calls.record();
-  const auto strict = [&](std::string_view check, const std::vector<std::string>& outputs) {
-    return std::ranges::count(scenario.expect.accept, check) != 0 ? std::vector<std::string>() : outputs;
+  const auto strict = [&](const StrictCheck& check, const std::vector<std::string>& outputs) {
+    return std::ranges::count(scenario.expect.accept, check.name) != 0 ? std::vector<std::string>() : outputs;
   };
-  Damage damage{.results = output.damaged};
-  const std::vector<ResultPair> copies = duplicates_among(output.results);
-  for (const Finding& finding : run.findings) {
-    if (finding.verdict != Verdict::kViolated) continue;
-    if (finding.lost > 0) damage.lost = output.lost;
-    damage.wrong = output.wrong;
-    if (finding.invariant == "exactly-once") damage.duplicated = copies;
-  }
-  if (damage.duplicated.empty())
-    damage.duplicated =
-        apply_check(kDuplicatesCheck, needless_among(copies, calls),
-                    strict(kDuplicatesCheck.name, record.header.strict.without_duplicates), record, run);
+  std::vector<ResultPair> copies = duplicates_among(output.results);
+  Damage damage =
+      output.damaged.empty() ? traced_damage(output, copies, record, run) : Damage{described_damage(output, run)};
+
+  // A copy that violates its guarantee needs no further check.
+  std::set<std::string> failed_outputs;
+  for (const DamagedResult& each : damage.results)
+    if (each.kind == DamagedResult::Kind::kDuplicated) failed_outputs.insert(each.output);
+  std::erase_if(copies, [&](const ResultPair& each) { return failed_outputs.contains(each.second.output.topic); });
+  std::vector<std::string> single = record.header.strict.without_duplicates;
+  std::erase_if(single, [&](const std::string& each) { return failed_outputs.contains(each); });
+
+  const size_t all_copies = copies.size();
+  copies.resize(std::min(all_copies, kMostExaminedCopies));
+  const auto check_copies = [&](const StrictCheck& check, std::vector<ResultPair> suspects) {
+    add_copies(apply_check(check, std::move(suspects), strict(check, single), record, run), check.name, record, damage);
+    doubt_unexamined(check.name, all_copies, run);
+  };
+  std::vector<ResultPair> unexcused = copies;
+  std::erase_if(unexcused, [&](const ResultPair& each) { return !is_needless(calls, each); });
+  check_copies(kDuplicatesCheck, std::move(unexcused));
+  // A Flink job resumes at its checkpoint, whatever Kafka has.
+  if (record.header.flink_version.empty()) check_copies(kReplayCheck, needless_replays(copies, calls, run));
   damage.reordered = apply_check(kOrderCheck, reorderings_among(output.results, record),
-                                 strict(kOrderCheck.name, record.header.strict.ordered), record, run);
+                                 strict(kOrderCheck, record.header.strict.ordered), record, run);
   return damage;
 }
 

@@ -1,10 +1,13 @@
-// The checks beyond the guarantee: needless duplicates, the order of results, and exits.
+// The checks beyond the guarantee: needless duplicates and replays, the order of results, and exits.
 #pragma once
 
 #include "real/cause/calls.h"
 #include "real/judge/output_judge.h"
 
 namespace wavetank::real {
+
+/// This bounds the time of a judgement. With more copies, their checks can be violated, but cannot hold.
+inline constexpr size_t kMostExaminedCopies = 100'000;
 
 /// Adds a finding for the outputs in RecordHeader::strict, and a caveat for the others. Returns what counts against the
 /// run: the violations of these checks, and those of the guarantee that `run` has already.

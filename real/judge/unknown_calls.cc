@@ -32,7 +32,6 @@ void doubt_unknown_calls(const Record& record, scenarios::RunResult& run) {
   for (Finding& finding : run.findings)
     if (finding.verdict == Verdict::kViolated || finding.verdict == Verdict::kHolds)
       faults::waive_finding(finding, reason);
-  if (run.real) run.real->cause.reset();
   run.trouble = "The run failed, but " + reason + ".\nTest these faults without --deterministic.\n";
 }
 

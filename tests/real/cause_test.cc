@@ -78,7 +78,7 @@ class ScriptedFailure {
     DamagedResult damaged{kind, "out", "trip=7", inputs, result_of(inputs.back()), {}, idempotency_key};
     for (const StoredRecord& each : record_.streams[0].records)
       if (each.key == result_of(inputs.back()).key) damaged.found.push_back(each);
-    return explain_failure(Calls(record_), {.results = {damaged}}, results_, std::nullopt);
+    return explain_each(Calls(record_), std::vector{damaged}, results_).front();
   }
   std::string cause_of_loss(size_t input) const { return cause(Kind::kLost, {input}).pattern; }
 

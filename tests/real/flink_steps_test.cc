@@ -56,9 +56,7 @@ class FlinkSteps : public testing::Test {
     doubt_flink_input(record_, damage(kind), run);
     return run.findings.front().verdict;
   }
-  std::string cause(Kind kind) const {
-    return explain_failure(Calls(record_), {.results = damage(kind)}, {}, {}).pattern;
-  }
+  std::string cause(Kind kind) const { return explain_each(Calls(record_), damage(kind), {}).front().pattern; }
 
   Record record_{{.nodes = {{"coordinator-1", "coordinator"}, {"worker-1", "worker"}}, .flink_version = "2.0.2"}};
   FlinkLog logs_[2];
@@ -137,7 +135,7 @@ TEST_F(FlinkSteps, a_restart_without_the_completed_checkpoint_lacks_high_availab
 TEST_F(FlinkSteps, a_stall_names_the_restart_loop_or_the_end_of_the_job) {
   crash_after_checkpoint();
   record_.ending.healed = now_;
-  const auto stall = [&] { return explain_failure(Calls(record_), {}, {}, Obstacle{"it is stuck"}).pattern; };
+  const auto stall = [&] { return explain_obstacle(Calls(record_), Obstacle{"it is stuck"}).pattern; };
   for (int i = 0; i < 3; ++i) log(kJobManager, "INFO E - Job j (ab) switched from state RUNNING to RESTARTING.");
   EXPECT_EQ(stall(), "restart-loop");
   log(kJobManager, "INFO E - Job j (ab) switched from state FAILING to FAILED.");

@@ -1,0 +1,14 @@
+// Missing results that may still come, such as a task behind a visibility timeout of an hour.
+#pragma once
+
+#include "real/application/spec.h"
+#include "real/judge/output_judge.h"
+
+namespace wavetank::real {
+
+/// Unless the record shows that the lost results cannot come, the findings of `run` call them "missing after 60 s"
+/// and name the setting that waits longer. They remain violations. Returns `judgement`.
+OutputJudgement with_awaited_results(const ApplicationSpec& spec, const Record& record, OutputJudgement judgement,
+                                     scenarios::RunResult& run);
+
+}  // namespace wavetank::real

@@ -1,0 +1,49 @@
+// FlinkCauses: the patterns of a Flink job, which take the place of those of a consumer.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "real/cause/story.h"
+#include "real/cause/trail.h"
+#include "real/progress/obstacles.h"
+#include "real/record/flink_events.h"
+
+namespace wavetank::real {
+
+class FlinkCauses {
+ public:
+  /// A transaction of a sink that timed out before its commit.
+  struct Expiry {
+    const Call* write = nullptr;  ///< its first
+    const Call* refused = nullptr;
+    Duration timeout;
+    std::map<std::string, int64_t> records = {};  ///< that it had, by topic
+  };
+  struct Facts {
+    std::vector<FlinkEvent> events;
+    std::vector<Expiry> expired = {};
+  };
+
+  /// `calls` must outlive it.
+  explicit FlinkCauses(const Calls& calls);
+  FlinkCauses(const FlinkCauses&) = delete;
+  FlinkCauses& operator=(const FlinkCauses&) = delete;
+
+  Explanation of_damage(const Trail& trail) const;
+  scenarios::FailureCause of_stall(const Obstacle& obstacle) const;
+  /// Tells the job's first recovery, and then `text`.
+  scenarios::FailureCause unknown(const std::string& text) const;
+
+ private:
+  Explanation swallowed_send(const Trail& trail) const;
+  scenarios::FailureCause with_connectors(scenarios::FailureCause cause) const;
+  const FlinkEvent* first_restore() const { return restores_.empty() ? nullptr : restores_.front(); }
+
+  const Calls& calls_;
+  Facts facts_;
+  std::vector<const FlinkEvent*> restores_;
+};
+
+}  // namespace wavetank::real
