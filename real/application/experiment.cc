@@ -7,6 +7,7 @@
 #include <filesystem>
 #include <fstream>
 
+#include "real/application/awaited_results.h"
 #include "real/application/hops.h"
 #include "real/application/http_endpoint.h"
 #include "real/application/registry_service.h"
@@ -203,7 +204,7 @@ class ApplicationExperiment final : public Experiment {
     const Activity activity = Activity::replay(record);
     report_changed_clients(client_facts(record, activity), run);
     if (std::ranges::any_of(record.streams, [](const Stream& stream) { return stream.reference != 0; }))
-      return judge_by_reference(spec_, record, caught_up, run);
+      return with_awaited_results(spec_, record, judge_by_reference(spec_, record, caught_up, run), run);
     for (const Stream& stream : record.streams)
       if (stream.kind != Stream::Kind::kInput) run.counts.output_records += stream.records.size();
     run.caveats.emplace_back("This run is a reference for others, so its own output was not judged.");
@@ -221,9 +222,9 @@ class ApplicationExperiment final : public Experiment {
                                           : 0U};
   }
 
-  std::optional<scenarios::FailureCause> explain_hop(const Record& record, const Damage& damage,
-                                                     const std::vector<TracedResult>& results) const override {
-    return cause_at_hop(spec_, record, damage, results);
+  std::vector<scenarios::FailureCause> explain_damage(const Calls& calls, const std::vector<DamagedResult>& damaged,
+                                                      const std::vector<TracedResult>& results) const override {
+    return causes_at_hops(spec_, calls, damaged, results);
   }
 
  private:
