@@ -21,8 +21,8 @@ namespace wavetank::real {
 namespace {
 
 constexpr size_t kMostWitnessesOfKind = 5;
-/// Each lists all inputs of its key.
-constexpr size_t kMostDescribedResults = 1000;
+/// A damaged result lists all inputs of its key. The results beyond this many entries get an unknown cause.
+constexpr size_t kMostListedInputs = 2'000'000;
 
 class Verdicts {
  public:
@@ -123,12 +123,14 @@ class Verdicts {
     if (!violated) return;
     finding.violations += all.size();
     if (ruling.kind == DamagedResult::Kind::kLost) finding.lost += all.size();
-    for (size_t i = 0; i < std::min(all.size(), kMostDescribedResults); ++i) {
+    for (size_t i = 0; i < all.size() && listed_inputs_ < kMostListedInputs; ++i) {
       if (i < kMostWitnessesOfKind)
         finding.witnesses.push_back(fmt::format(
             "{}: {}: {}{}", output.spec.name, ruling.word, all[i].text,
             ruling.kind == DamagedResult::Kind::kLost ? requests_.outcome_behind(output, all[i].fields) : ""));
-      judgement_.damaged.push_back(describe(all[i], ruling.kind, output));
+      DamagedResult& damaged = judgement_.damaged.emplace_back(describe(all[i], ruling.kind, output));
+      damaged.check = finding.invariant;
+      listed_inputs_ += damaged.inputs.size();
     }
   }
 
@@ -209,6 +211,7 @@ class Verdicts {
   bool replayed_;
   scenarios::RunResult& run_;
   OutputJudgement judgement_;
+  size_t listed_inputs_ = 0;
   std::map<oracle::Guarantee, Finding> findings_;
   std::vector<std::string> unknown_topics_;  // they may take dead letters, or results that the fault has made wrong
   std::vector<std::string> sights_;
