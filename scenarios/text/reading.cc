@@ -131,7 +131,8 @@ void Reading::check_failures(const faults::Roster& roster) {
 void Reading::check_accepted(std::span<const SystemKind> systems) {
   const Node* const accept = find("expect.accept");
   if (accept == nullptr) return;
-  std::vector<std::string> known{std::string(kNeedlessDuplicates), std::string(kReordering)};
+  std::vector<std::string> known{std::string(kNeedlessDuplicates), std::string(kNeedlessReplay),
+                                 std::string(kReordering)};
   for (const SystemKind& kind : systems)
     for (const DifferenceName& difference : kind.differences) known.emplace_back(difference.name);
   for (const std::string& setting : scenario_.unresolved) known.push_back(setting.substr(0, setting.find(' ')));

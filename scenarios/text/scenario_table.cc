@@ -237,7 +237,8 @@ std::vector<Option> accounting_options() {
 std::vector<Option> tolerance_options() {
   return {option("accept", &Expectations::accept,
                  "Names of differences from the real system that do not make a passing run inconclusive. For `wavetank "
-                 "test`, also `needless-duplicates` and `reordering`. For `--baseline`, also untested changes as "
+                 "test`, also `needless-duplicates`, `needless-replay` and `reordering`. For `--baseline`, also "
+                 "untested changes as "
                  "KEY=VALUE."),
           option("exits", &Expectations::exits,
                  "The most times that the application's processes may exit by themselves in a real run.")};
