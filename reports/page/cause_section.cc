@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "reports/cause_text.h"
 #include "reports/page/sections.h"
 #include "reports/search_text.h"
 #include "reports/words.h"
@@ -107,20 +108,37 @@ void write_real_search(Html& html, const scenarios::RealSearch& search) {
   write_search_rows(html, all, search);
 }
 
+void write_cause_story(Html& html, const scenarios::FailureCause& cause) {
+  html.element("p", {{"class", "explanation"}}, cause.story);
+  if (!cause.steps.empty())
+    html.in("div", scrolling("Sequence diagram"), [&] { SequenceDiagram(cause.steps).write(html, cause.story); });
+  if (cause.first_error.empty()) return;
+  const Element p(html, "p");
+  html.element("strong", "First error: ");
+  html.element("code", cause.first_error);
+}
+
+void write_cause_summary(Html& html, const CauseSummary& summary) {
+  const scenarios::FailureCause& first = *summary.groups.front();
+  html.element("p", {{"class", "sentence"}}, first.title + ".");
+  if (!summary.extent.empty()) html.element("p", {{"class", "setting"}}, summary.extent);
+  write_cause_story(html, first);
+  if (!first.cure.empty()) {
+    const Element p(html, "p");
+    html.element("strong", "Usual cure: ");
+    html.prose(first.cure);
+  }
+  for (size_t i = 1; i < summary.groups.size(); ++i) {
+    const Disclosure details(html, group_text(*summary.groups[i]));
+    write_cause_story(html, *summary.groups[i]);
+  }
+}
+
 }  // namespace
 
 void write_cause(Html& html, const scenarios::SuiteResult& suite, const scenarios::RunResult& run) {
   if (!run.real || !run.real->cause) return;
-  const scenarios::FailureCause& cause = *run.real->cause;
-  html.element("p", {{"class", "sentence"}}, cause.title + ".");
-  html.element("p", {{"class", "explanation"}}, cause.story);
-  if (!cause.steps.empty())
-    html.in("div", scrolling("Sequence diagram"), [&] { SequenceDiagram(cause.steps).write(html, cause.story); });
-  if (!cause.cure.empty()) {
-    const Element p(html, "p");
-    html.element("strong", "Usual cure: ");
-    html.prose(cause.cure);
-  }
+  for (const CauseSummary& summary : cause_summaries(*run.real)) write_cause_summary(html, summary);
   const scenarios::ScenarioResult* const scenario = scenario_of(suite, run);
   const std::string plan =
       run.real->repeats > 0 && scenario != nullptr ? fmt::format("The fault: {} ", scenario->summary) : "";

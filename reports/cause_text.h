@@ -1,0 +1,30 @@
+// The causes of a real run's failure, as text. The terminal, the page and JUnit share their wording.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "reports/terminal.h"
+#include "scenarios/real_run.h"
+
+namespace wavetank::reports {
+
+/// The groups of damaged results that have the same title.
+struct CauseSummary {
+  std::vector<const scenarios::FailureCause*> groups;  ///< the first is the largest
+  std::string extent = {};  ///< a sentence on their results, workers and moments; "" for a stall
+};
+
+/// In the order of RealRun::causes. They point into `run`.
+std::vector<CauseSummary> cause_summaries(const scenarios::RealRun& run);
+
+/// "11 results of worker-1, when it was killed at 3.000s".
+std::string group_text(const scenarios::FailureCause& group);
+
+/// The whole story of the first cause, and a few lines for each other. With `verbose`, each has its whole story.
+std::string causes_text(const scenarios::RealRun& run, const TerminalOptions& options, size_t depth);
+
+/// Every group with its story, unwrapped and not escaped.
+std::string plain_causes_text(const scenarios::RealRun& run);
+
+}  // namespace wavetank::reports
