@@ -8,10 +8,12 @@
 #include <map>
 
 #include "env/escape.h"
+#include "reports/cause_text.h"
 #include "reports/ink.h"
 #include "reports/verdict.h"
 #include "reports/words.h"
 #include "reports/wrapped.h"
+#include "scenarios/silent_exit.h"
 #include "scenarios/unconfirmed.h"
 
 namespace wavetank::reports {
@@ -23,13 +25,6 @@ using SearchState = SearchedFault::State;
 /// A search of at most so many also lists those that passed with a remark.
 constexpr size_t kFewFaults = 20;
 constexpr size_t kListedExits = 5;
-
-std::string step_line(const scenarios::DiagramStep& step) {
-  using enum scenarios::DiagramStep::Kind;
-  const std::string parties = step.kind == kEvent ? step.from : fmt::format("{} -> {}", step.from, step.to);
-  return fmt::format("{} {:>8.3f} s  {:<22}  {}{}", step.decisive ? ">" : " ", static_cast<double>(step.at.ns) / 1e9,
-                     parties, step.text, step.kind == kLostMessage ? " (lost)" : "");
-}
 
 std::string search_table_text(const scenarios::RealSearch& search, const Ink& ink) {
   const Details::Table table = search_table(search);
@@ -89,16 +84,9 @@ std::string repeats_sentence(const scenarios::RealRun& run) {
 
 std::string cause_text(const scenarios::RunResult& run, const TerminalOptions& options, size_t depth) {
   if (!run.real || !run.real->cause) return {};
-  const scenarios::FailureCause& cause = *run.real->cause;
-  const auto prose = [&](const std::string& text) {
-    return text.empty() ? "" : wrapped(fmt::format("{:{}}{}\n", "", depth, escape::terminal(text)), options.width());
-  };
-  std::string text =
-      fmt::format("{:{}}{}\n", "", depth, Ink(options.color).strong(escape::terminal("Why: " + cause.title + ".")));
-  text += prose(cause.story);
-  for (const scenarios::DiagramStep& step : cause.steps)
-    text += fmt::format("{:{}}{}\n", "", depth, escape::terminal(step_line(step)));
-  return text + prose(cause.cure.empty() ? "" : "Usual cure: " + cause.cure) + prose(repeats_sentence(*run.real));
+  const std::string repeats = repeats_sentence(*run.real);
+  return causes_text(*run.real, options, depth) +
+         (repeats.empty() ? "" : wrapped(fmt::format("{:{}}{}\n", "", depth, repeats), options.width()));
 }
 
 std::string search_sentence(const scenarios::RealSearch& search) {
@@ -159,6 +147,11 @@ std::vector<std::string> exit_sentences(const scenarios::RealSearch& search) {
                                     kind.fault->description,
                                     kind.count > 1 ? fmt::format(" ({} such exits)", kind.count) : "",
                                     kind.exit->last_error.empty() ? "" : ": ", kind.exit->last_error));
+  const auto silent =
+      std::ranges::find_if(kinds, [](const Kind& each) { return scenarios::claims_success(*each.exit); });
+  if (silent != kinds.end())
+    sentences.insert(sentences.begin(), fmt::format("Warning: {} exited with code 0 after a fault. {}",
+                                                    silent->exit->node, scenarios::kSilentExitWarning));
   return sentences;
 }
 

@@ -9,6 +9,7 @@
 #include <sstream>
 
 #include "env/escape.h"
+#include "reports/cause_text.h"
 #include "reports/consumer_text.h"
 #include "reports/drops.h"
 #include "reports/format_remarks.h"
@@ -67,6 +68,7 @@ std::string story(const scenarios::RunResult& run, const std::vector<std::string
     for (const std::string& witness : finding.witnesses) text += fmt::format("  - {}\n", witness);
     if (!finding.advice.empty()) text += fmt::format("  {}\n", finding.advice);
   }
+  if (run.real) text += plain_causes_text(*run.real);
   text += "reproduce: " + reproduce_command(run, settings) + "\n";
   if (!run.reproducer.empty()) text += "reproducer: " + run.reproducer + "\n";
   return text + shrunk_lines(run, 0, Ink(false));
