@@ -16,11 +16,14 @@ class Silence {
     Time& previous = latest_[output];  // the first silence begins with the input
     if (previous < first_fault) longest_ = std::max(longest_, std::min(at, first_fault) - previous);
     last_ = std::max(last_, previous = at);
+    ++results_;
   }
 
   /// Of any output; time 0 if there was none.
   Time last_result() const { return last_; }
   bool has_results() const { return !latest_.empty(); }
+  /// Of all outputs, with their duplicates.
+  uint64_t results() const { return results_; }
 
   /// Longer than a commit interval, and than any silence before the first fault. The margin is a quarter, because a
   /// silence that began with the input may have been only a part of the application's period.
@@ -33,6 +36,7 @@ class Silence {
   std::map<std::string, Time> latest_;
   Duration longest_;
   Time last_;
+  uint64_t results_ = 0;
 };
 
 }  // namespace wavetank::real

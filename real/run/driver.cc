@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cstdlib>
 
+#include "env/counted.h"
 #include "faults/injector.h"
 #include "faults/judge.h"
 #include "faults/rolling_deploy.h"
@@ -20,6 +21,7 @@ namespace wavetank::real {
 namespace {
 
 constexpr Duration kExaminationPeriod = 300_ms;
+constexpr Duration kProgressPeriod = 20_s;
 constexpr Duration kInputFailurePatience = 20_s;
 /// Brokers look for overdue transactions every 10 s, and the application then needs a moment to go on.
 constexpr Duration kAbortDelay = 15_s;
@@ -144,10 +146,16 @@ class Driver {
                             .kafka_within = limit + backoff,
                             .missing_within = setup_.failure_timeout + backoff};
     bool told = false;
+    Time next_report = site_.now() + kProgressPeriod;
     await_finish(deployment_, terms, [&](bool output_missing) {
       examine();
       if (output_missing && !std::exchange(told, true))
         options_.progress("output is missing; waiting whether it still comes");
+      if (site_.now() < next_report) return;
+      next_report = site_.now() + kProgressPeriod;
+      options_.progress(fmt::format("still waiting after {}: {} so far, for {}", for_people(site_.now() - terms.healed),
+                                    quantity(site_.silence.results(), "result"),
+                                    quantity(record().input.size(), "input record")));
     });
   }
 
