@@ -79,6 +79,23 @@ std::map<uint64_t, std::vector<Time>> polls_of(const Record& record, const std::
   return polls;
 }
 
+/// Whether a connection has been in use just after each input record, and has then fallen silent. Such a program waits
+/// for a broker to push its work, as a task queue's does, and no further round will come.
+bool follows_input(const Record& record, const std::vector<Time>& exchanges) {
+  constexpr Duration kPromptness = 500_ms;
+  const std::vector<InputEntry>& input = record.input;
+  // A round of polling can follow a short input by chance.
+  if (input.empty() || input.back().sent - input.front().sent < kPromptness * 2) return false;
+  const auto is_followed = [&](const InputEntry& each) {
+    const auto next = std::ranges::lower_bound(exchanges, each.sent);
+    return next != exchanges.end() && *next - kPromptness <= each.acknowledged;
+  };
+  std::vector<Time> later(std::ranges::lower_bound(exchanges, input.back().sent), exchanges.end());
+  later.push_back(record.ending.survey.at);
+  const auto is_silence = [&](Time from, Time to) { return to - from > kPromptness * 2; };
+  return std::ranges::adjacent_find(later, is_silence) != later.end() && std::ranges::all_of(input, is_followed);
+}
+
 }  // namespace
 
 Duration polling_period(const Record& record) {
@@ -106,6 +123,8 @@ bool awaits_polling_round(const Record& record) {
       if (each.api == "Produce" && record.header.nodes[each.client].role == program)
         busy = std::max(busy, each.at + 1_s);
     const auto polls = polls_of(record, program);
+    if (std::ranges::any_of(polls, [&](const auto& entry) { return follows_input(record, entry.second); }))
+      return false;
     const auto is_new = [&](const auto& entry) { return entry.second.front() > busy; };
     const auto is_idle = [&](const auto& entry) { return entry.second.back() <= busy; };
     return polls.empty() || (std::ranges::none_of(polls, is_new) && std::ranges::any_of(polls, is_idle));

@@ -37,6 +37,7 @@ Flow::Names polling_programs(const Record& record);
 /// The longest time between two of their requests to services, once the input has begun.
 Duration polling_period(const Record& record);
 /// Only a round that found nothing to send, after the others had caught up, shows that a polling program has finished.
+/// One that has reacted to each input record at once needs none.
 bool awaits_polling_round(const Record& record);
 
 /// `record` without the requests of other programs.

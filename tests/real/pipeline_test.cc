@@ -81,6 +81,20 @@ TEST(Pipeline, heartbeats_on_another_connection_are_no_round_of_polling) {
   EXPECT_EQ(polling_period(record), 30_s);
 }
 
+TEST(Pipeline, a_program_to_which_a_broker_pushes_each_task_needs_no_round_of_polling) {
+  for (const Duration delay : {100_ms, 4_s}) {
+    Record record = outbox_record();
+    record.input.clear();
+    for (const Duration at : {1_s, 2_s, 3_s}) {
+      record.input.push_back({.sent = Time{} + at, .acknowledged = Time{} + at});
+      record.exchanges.push_back({.at = Time{} + at + delay, .client = 2, .server = 1, .connection = 7});
+    }
+    record.ending.caught_up = Time{} + 3_s;
+    record.ending.survey.at = Time{} + 10_s;
+    EXPECT_EQ(awaits_polling_round(record), delay == 4_s);
+  }
+}
+
 TEST(Pipeline, requests_wait_for_a_consumer_that_starts_slowly) {
   Record record = outbox_record();
   record.exchanges.resize(2);
