@@ -1,26 +1,73 @@
-// Each of Flink's jars has a pom.properties in a folder with its name, which also survives shading.
+// A connector's own jar has its version in the manifest. Shading drops that, but Maven puts the job's pom.xml into the
+// shaded jar.
 #include "real/flink/connectors.h"
 
+#include <fmt/format.h>
+
+#include <filesystem>
 #include <map>
+#include <pugixml.hpp>
 #include <sstream>
 
 #include "real/kafka/jar.h"
 
 namespace wavetank::real {
+namespace {
+
+using ConnectorVersions = std::map<std::string, std::string>;
+
+bool names_connector(std::string_view artifact) {
+  return artifact.starts_with("flink-") && artifact.find("connector-") != std::string_view::npos &&
+         artifact != "flink-connector-base";
+}
+
+std::vector<JarEntry> entries_if_readable(const std::string& jar, std::string_view prefix, std::string_view suffix) {
+  return read_jar(jar, prefix, suffix).value_or(std::vector<JarEntry>());
+}
+
+/// For a jar such as flink-connector-kafka-3.2.0-1.19.jar.
+void add_from_manifest(const std::string& jar, ConnectorVersions& versions) {
+  const std::string file = std::filesystem::path(jar).stem();
+  for (const JarEntry& manifest : entries_if_readable(jar, "META-INF/MANIFEST.MF", "")) {
+    std::istringstream words(manifest.text);
+    for (std::string word, version; words >> word;)
+      if (word == "Implementation-Version:" && words >> version)
+        if (const std::string name = file.substr(0, file.find("-" + version)); names_connector(name))
+          versions[name] = version;
+  }
+}
+
+/// The jar has the pom.xml as it was written, so it does not show a property that the command line has set.
+std::string resolved_version(const pugi::xml_node project, const std::string& version) {
+  if (!version.starts_with("${") || !version.ends_with('}'))
+    return version.find('$') == std::string::npos ? version : "";
+  const std::string property = version.substr(2, version.size() - 3);
+  const std::string value = project.child("properties").child_value(property.c_str());
+  if (value.empty() || value.find('$') != std::string::npos) return {};
+  return fmt::format("{} (unless the build overrode `{}` of its pom.xml)", value, property);
+}
+
+void add_from_poms(const std::string& jar, ConnectorVersions& versions) {
+  for (const JarEntry& pom : entries_if_readable(jar, "META-INF/maven/", "/pom.xml")) {
+    pugi::xml_document document;
+    if (!document.load_buffer(pom.text.data(), pom.text.size(), pugi::parse_default | pugi::parse_trim_pcdata))
+      continue;
+    const pugi::xml_node project = document.child("project");
+    for (const pugi::xml_node dependency : project.child("dependencies").children("dependency")) {
+      const std::string name = dependency.child_value("artifactId");
+      const std::string version = resolved_version(project, dependency.child_value("version"));
+      if (names_connector(name) && !version.empty() && std::string_view(dependency.child_value("scope")) != "test")
+        versions.try_emplace(name, version);
+    }
+  }
+}
+
+}  // namespace
 
 std::vector<scenarios::ClientFact> flink_connectors_in(const std::vector<std::string>& jars) {
-  constexpr std::string_view kFolder = "META-INF/maven/org.apache.flink/";
-  constexpr std::string_view kFile = "/pom.properties";
-  constexpr std::string_view kVersion = "version=";
-  std::map<std::string, std::string> versions;
-  for (const std::string& jar : jars)
-    for (const JarEntry& entry : read_jar(jar, kFolder, kFile).value_or(std::vector<JarEntry>())) {
-      const std::string name = entry.name.substr(kFolder.size(), entry.name.size() - kFolder.size() - kFile.size());
-      if (name.find("connector-") == std::string::npos || name == "flink-connector-base") continue;
-      std::istringstream properties(entry.text);
-      for (std::string word; properties >> word;)
-        if (word.starts_with(kVersion)) versions.try_emplace(name, word.substr(kVersion.size()));
-    }
+  ConnectorVersions versions;
+  for (const std::string& jar : jars) add_from_manifest(jar, versions);
+  for (const std::string& jar : jars) add_from_poms(jar, versions);
   std::vector<scenarios::ClientFact> facts;
   for (const auto& [name, version] : versions) facts.push_back({name, version});
   return facts;

@@ -8,8 +8,8 @@
 
 namespace wavetank::real {
 
-/// Such as "flink-connector-kafka" and "3.2.0-1.19", sorted by name. A jar that cannot be read, or whose build has
-/// removed Maven's metadata, adds nothing.
+/// Such as "flink-connector-kafka" and "3.2.0-1.19", sorted by name. A jar that cannot be read adds nothing, and
+/// neither does a shaded one without a pom.xml.
 std::vector<scenarios::ClientFact> flink_connectors_in(const std::vector<std::string>& jars);
 
 }  // namespace wavetank::real
