@@ -1,10 +1,13 @@
 // A result cannot come once its input is committed, unless it can wait in a store that another step reads.
+// Even then, the requests may prove where it was lost.
 #include "real/application/awaited_results.h"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 
+#include "real/application/hops.h"
+#include "real/cause/known_patterns.h"
 #include "real/record/flink_events.h"
 #include "real/record/flow.h"
 
@@ -31,6 +34,13 @@ bool may_still_come(const ApplicationSpec& spec, const Record& record) {
          can_wait_in_store(spec, record);
 }
 
+bool are_losses_proven(const ApplicationSpec& spec, const Record& record, const OutputJudgement& judgement) {
+  std::vector<DamagedResult> lost = judgement.damaged;
+  std::erase_if(lost, [](const DamagedResult& each) { return each.kind != DamagedResult::Kind::kLost; });
+  const std::vector<scenarios::FailureCause> causes = causes_at_hops(spec, Calls(record), lost, judgement.results);
+  return std::ranges::count(causes, kUnknownCause.name, &scenarios::FailureCause::pattern) == 0;
+}
+
 /// Replaces "lost" in "rows: 24 results expected, 1 lost, 2 duplicated".
 void reword_summary(std::string& summary, const std::string& word) {
   constexpr std::string_view kLost = " lost";
@@ -47,7 +57,9 @@ void reword_summary(std::string& summary, const std::string& word) {
 OutputJudgement with_awaited_results(const ApplicationSpec& spec, const Record& record, OutputJudgement judgement,
                                      scenarios::RunResult& run) {
   const auto has_losses = [](const Finding& each) { return each.verdict == Verdict::kViolated && each.lost > 0; };
-  if (std::ranges::none_of(run.findings, has_losses) || !may_still_come(spec, record)) return judgement;
+  if (std::ranges::none_of(run.findings, has_losses) || !may_still_come(spec, record) ||
+      are_losses_proven(spec, record, judgement))
+    return judgement;
   const Ending& ending = record.ending;
   const Time end = std::max(ending.ended, ending.survey.at);
   const Duration waited = end - std::min(ending.caught_up, end);
@@ -60,7 +72,7 @@ OutputJudgement with_awaited_results(const ApplicationSpec& spec, const Record& 
         witness.replace(at, std::string_view(": lost").size(), ": missing");
     finding.advice += finding.advice.empty() ? "" : " ";
     finding.advice +=
-        "No committed offset shows that the missing results cannot come. If they may come later, as after a queue's "
+        "The run does not show that the missing results cannot come. If they may come later, as after a queue's "
         "visibility timeout, raise `expect.converge_within` beyond that time.";
   }
   return judgement;

@@ -33,7 +33,8 @@ class DuplicateReview {
     }
     fetches_ = fetches;
     if (Explanation found = replay()) return found;
-    return late_zombie();
+    if (Explanation found = late_zombie(1)) return found;
+    return late_zombie(0);
   }
 
  private:
@@ -97,9 +98,9 @@ class DuplicateReview {
         .as(kUnstableOffsets);
   }
 
-  /// A zombie may also fetch the record after the new owner has.
-  Explanation late_zombie() {
-    const Call& write = *writers_[1];
+  /// Both may also fetch the record long after the new owner has taken over, in either order.
+  Explanation late_zombie(size_t which) {
+    const Call& write = *writers_[which];
     const std::pair<const Call*, const Call*> commit = commit_of(write);
     if (commit.second == nullptr) return std::nullopt;
     const Call* const assigned = calls_.last("SyncGroup", [&](const Call& call) {
@@ -110,14 +111,15 @@ class DuplicateReview {
     });
     if (assigned == nullptr || assigned->by == write.by) return std::nullopt;
     show_pause(write.by, Time{});
-    return zombie(1, *commit.second, commit.first, nullptr);
+    return zombie(which, *commit.second, commit.first, nullptr);
   }
 
   Explanation zombie(size_t which, const Call& offsets, const Call* end, const Call* asked) {
     if (offsets.request->epoch >= 0) return std::nullopt;
     const Call* const with_generation = calls_.first(
         "TxnOffsetCommit", [&](const Call& call) { return call.by == offsets.by && call.request->epoch >= 0; });
-    return story_.show(asked)
+    return story_.about(offsets.by.node)
+        .show(asked)
         .show(&offsets, true)
         .show(end)
         .say(fmt::format(

@@ -43,6 +43,7 @@ class LossReview {
     if (attempt != nullptr) return attempt->accepted() ? uncommitted_write(*attempt) : failed_write(*attempt);
     // The remaining patterns place the record among its neighbours.
     if (!trail_.names_input() || (trail_.trace().results.empty() && !trail_.output().empty())) return std::nullopt;
+    if (Explanation found = behind_lost_write()) return found;
     if (const std::optional<Handover> handover = handover_after_turn()) {
       if (Explanation found = blocked_output()) return found;
       if (Explanation found = dropped_at(*handover)) return found;
@@ -95,6 +96,22 @@ class LossReview {
                          offset_in(commit_)))
         .say(quote_log(trail_, commit_.by.node, {write.sent(), commit_.sent()}))
         .as(kIgnoredSendFailure);
+  }
+
+  /// Nothing passes a connection after a lost request, and without replies the client goes on writing into it.
+  Explanation behind_lost_write() {
+    const std::span<const Call* const> writes =
+        calls_.sent_by(commit_.by, "Produce", {kWholeRun.from, fetch_.done() + kLongestLinger});
+    if (!trail_.is_in_topic() || writes.empty() || writes.back()->arrived() ||
+        writes.back()->request->field("Acks") != "0")
+      return std::nullopt;
+    return story_.show(writes.back(), true)
+        .show(&commit_)
+        .say(
+            fmt::format("{0} fetched {1}. Its last Produce was lost, and no other got through. With acks=0 there is no "
+                        "reply, so {0} noticed nothing and committed offset {2}.",
+                        worker(), place_text(input_), offset_in(commit_)))
+        .as(kNoAcks);
   }
 
   /// The first Fetch of the partition by another process from `since` on; null if there is none.
@@ -274,7 +291,8 @@ class LossReview {
     const Batch* ahead = nullptr;
     for (const Batch& batch : calls_.batches()) {
       const Call& write = *batch.call;
-      if (write.by != commit_.by || batch.partition.topic != trail_.result().output || write.sent() >= period.to)
+      if (write.by != commit_.by || batch.partition.topic != trail_.result().output || write.sent() >= period.to ||
+          write.request->field("Acks") == "0")
         continue;
       if (!may_have_failed(write) || (write.acknowledged() && write.done() + write.reply->delay < period.from))
         ahead = nullptr;

@@ -178,26 +178,29 @@ const Batch* LostBatches::first_carrier(const Producer& producer, const DamagedR
   const bool routed = is_routed(lost);
   const bool by_key = routed && producer.unpacked;
   // An application that keeps the order cannot send the result of a later record first.
-  const auto competes = [&](const Rival& other) {
-    return !(in_order && other.place.follows(own->place)) && !(by_key && other.key != own->key) &&
+  const auto competes = [&](const Rival& other, const Rival& with) {
+    return !(in_order && other.place.follows(with.place)) && !(by_key && other.key != with.key) &&
            !(routed && other.expected != nullptr && other.expected->partition != expected->partition);
   };
   auto next = producer.losses.begin();
-  int64_t rivals = 0;  // the competing losses that the process has fetched
-  int64_t taken = 0;   // those of them that were in earlier gaps
+  std::vector<const Rival*> rivals;  // the competing losses that the process has fetched
+  int64_t taken = 0;                 // the first so many of them were in earlier gaps
   for (const Gap& gap : producer.gaps) {
     const Time sent = gap.batch->call->sent();
     if (routed && gap.batch->partition.partition != expected->partition) continue;
     for (; next != producer.losses.end() && next->fetched <= sent; ++next)
-      if (next != own && competes(*next)) ++rivals;
+      if (next != own && competes(*next, *own)) rivals.push_back(&*next);
     const int64_t missing =
         by_key ? std::min<int64_t>(gap.missing, std::ranges::count(gap.keys, own->key)) : gap.missing;
-    const int64_t room = missing - std::ranges::count_if(gap.stored_later, competes);
+    const auto room_for = [&](const Rival& loss) {
+      return missing - std::ranges::count_if(gap.stored_later, [&](const Rival& each) { return competes(each, loss); });
+    };
     const auto furthest = gap.furthest.find(own->place.partition);
     const bool passed = in_order && furthest != gap.furthest.end() && furthest->second > own->place.offset;
     const bool possible = own->fetched <= sent && !passed && !(exact && gap.recognised);
-    if (possible && room > (gap.repeats ? rivals : rivals - taken)) return gap.batch;
-    if (room > 0 && !gap.repeats && producer.adds_up) taken = std::min(rivals, taken + room);
+    if (possible && room_for(*own) > std::ssize(rivals) - (gap.repeats ? 0 : taken)) return gap.batch;
+    if (gap.repeats || !producer.adds_up) continue;
+    for (int64_t used = 0; taken < std::ssize(rivals) && room_for(*rivals[taken]) > used; ++used) ++taken;
   }
   return nullptr;
 }

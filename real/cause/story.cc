@@ -138,7 +138,8 @@ std::string Story::moment() const {
   if (!moment_.empty()) return moment_;
   if (interruption_ == nullptr) {
     const auto decisive = std::ranges::find(steps_, true, &scenarios::DiagramStep::decisive);
-    return decisive == steps_.end() ? "" : fault_moment(calls_.record(), decisive->at);
+    if (steps_.empty()) return {};
+    return fault_moment(calls_.record(), decisive != steps_.end() ? decisive->at : steps_.back().at);
   }
   const ProcessEvent& event = *interruption_;
   std::string what = event.kind == kPaused ? "was paused" : ending_text(event);

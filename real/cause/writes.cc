@@ -23,19 +23,59 @@ const Call* overtaking_end(const Calls& calls, const Call& late) {
   return latest;
 }
 
-/// The late EndTxn must have separated the result from its offset, and in the direction that explains the damage.
+/// The part of the next transaction that a late EndTxn has ended.
+class EndedPart {
+ public:
+  EndedPart(const Calls& calls, const Call& late, const Call& previous_end)
+      : calls_(calls), late_(late), previous_end_(previous_end) {}
+
+  /// The request was answered before the EndTxn arrived.
+  bool surely_has(const Call& call) const {
+    return is_in_next(call) && call.done() < late_.sent() + late_.request->delay;
+  }
+
+  /// A request can also slip in until the broker has written the marker. If that of a late commit took effect although
+  /// the producer did not commit it, it has.
+  bool may_have(const Call& call) const {
+    if (!is_in_next(call)) return false;
+    return overtakes(call, late_) || (commits_transaction(&late_) && call.sent() < late_.done() + kLongestMarkerDelay &&
+                                      !commits_transaction(calls_.transaction_end(call)));
+  }
+
+ private:
+  static constexpr Duration kLongestMarkerDelay = 1_s;
+
+  bool is_in_next(const Call& call) const {
+    return same_producer(call, late_) && call.sent() > previous_end_.sent() && call.accepted();
+  }
+
+  const Calls& calls_;
+  const Call& late_;
+  const Call& previous_end_;
+};
+
+/// The late EndTxn must have separated the result from its offset, and in the direction that explains the damage: a
+/// commit of the result alone duplicates it and one of the offset alone loses it, and an abort does the opposite.
 Explanation split_transaction(const Trail& trail, const Call& late) {
   const Calls& calls = trail.calls();
   const Call* const previous_end = overtaking_end(calls, late);
   if (previous_end == nullptr) return std::nullopt;
-  const auto is_hit = [&](const Call& call) { return overtakes(call, late) && call.sent() > previous_end->sent(); };
-  const auto write = std::ranges::find_if(trail.batches(), [&](const Batch* each) { return is_hit(*each->call); });
-  const bool hit_result = write != trail.batches().end();
-  const Call* const offsets = calls.commit_beyond(trail.input(), is_hit);
-  const bool duplicates = hit_result == commits_transaction(&late);
-  if (hit_result == (offsets != nullptr) || duplicates != trail.is(DamagedResult::Kind::kDuplicated))
-    return std::nullopt;
+  const EndedPart part(calls, late, *previous_end);
+  const bool hit_result = trail.is(DamagedResult::Kind::kDuplicated) == commits_transaction(&late);
+  const auto is_hit = [&](const Call& call, bool expected) {
+    return expected ? part.may_have(call) : part.surely_has(call);
+  };
+  const auto write =
+      std::ranges::find_if(trail.batches(), [&](const Batch* each) { return is_hit(*each->call, hit_result); });
+  const Call* const offsets =
+      calls.commit_beyond(trail.input(), [&](const Call& call) { return is_hit(call, !hit_result); });
+  if ((write != trail.batches().end()) != hit_result || (offsets != nullptr) == hit_result) return std::nullopt;
   if (offsets != nullptr && offsets != calls.commit_beyond(trail.input())) return std::nullopt;
+  // A record that came again had another chance, and was lost in another way.
+  const std::vector<const Call*> fetches = calls.deliveries(trail.input());
+  if (trail.is(DamagedResult::Kind::kLost) && !fetches.empty() && fetches.back()->done() > late.done() &&
+      commit_after(calls, *fetches.back(), trail.input()) != nullptr)
+    return std::nullopt;
   const Call* const next = calls.first(
       "EndTxn", [&](const Call& call) { return same_producer(call, late) && call.sent() > previous_end->sent(); });
   return Story(calls, partition_of(trail.input()))

@@ -35,15 +35,12 @@ class CauseGroups {
   std::vector<scenarios::FailureCause> all_;
 };
 
-/// Losses are counted apart, so that no surplus of another kind can stand in for them.
 uint64_t undescribed_violations(const Finding& finding, const Damage& damage) {
-  uint64_t lost = 0;
-  uint64_t other = finding.invariant == scenarios::kReordering ? damage.reordered.size() : 0;
-  for (const DamagedResult& each : damage.results)
-    if (each.check == finding.invariant) ++(each.kind == DamagedResult::Kind::kLost ? lost : other);
-  const auto beyond = [](uint64_t all, uint64_t known) { return all - std::min(all, known); };
-  const uint64_t left = beyond(finding.lost, lost) + beyond(beyond(finding.violations, finding.lost), other);
-  return lost + other == 0 ? std::max<uint64_t>(left, 1) : left;
+  const uint64_t described = finding.invariant == scenarios::kReordering
+                                 ? damage.reordered.size()
+                                 : std::ranges::count(damage.results, finding.invariant, &DamagedResult::check);
+  const uint64_t all = std::max<uint64_t>(finding.violations, 1);
+  return all - std::min(all, described);
 }
 
 std::vector<scenarios::FailureCause> causes_of_damage(const FailureEvidence& evidence,

@@ -2,6 +2,7 @@
 #include "real/progress/log_errors.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <set>
@@ -82,7 +83,7 @@ std::string first_error_since(const Record& record, Time since, const std::strin
   }
   if (first == nullptr) return {};
   return fmt::format("{} at {}: {}", writer->node, to_string(Time{} + first->at, 3),
-                     escape::excerpt(first->text, kLongestQuotedError));
+                     escape::excerpt(fmt::to_string(fmt::join(words_of(first->text), " ")), kLongestQuotedError));
 }
 
 }  // namespace wavetank::real

@@ -91,6 +91,19 @@ TEST(CauseGroups, the_record_in_progress_at_a_rebalance_is_an_early_commit_only_
   EXPECT_EQ(groups_of(handed_over_at(4, false)), GroupLines{"1 dropped-at-rebalance by worker-1 [at-least-once]"});
 }
 
+TEST(CauseGroups, a_flink_sink_has_swallowed_a_failed_send_only_if_a_checkpoint_came_before_any_restart) {
+  for (const bool restarts : {false, true}) {
+    ScriptedGroup run(3);
+    run.record.header.flink_version = "1.20.3";
+    run.fetch(0, 3).write(0, 1).fail_to_write(1, 2).fail_to_write(1, 2).write(2, 3);
+    for (const char* text :
+         {restarts ? "job.deploying 6" : "job.running", "checkpoint.triggered 7", "checkpoint.completed 7"})
+      run.wait(1_s).event(0, ProcessEvent::Kind::kMarked).record.events.back().text = text;
+    EXPECT_EQ(groups_of(run), GroupLines{restarts ? "1 unknown by worker-1 [at-least-once]"
+                                                  : "1 ignored-send-failure by worker-1 [at-least-once]"});
+  }
+}
+
 /// The pattern of a total of three orders of 40, 50 and 60 cents, of which the second was lost by an early commit.
 std::string cause_of_total(const std::string& found) {
   Record record;

@@ -85,6 +85,7 @@ TEST(Pipeline, a_program_to_which_a_broker_pushes_each_task_needs_no_round_of_po
   for (const Duration delay : {100_ms, 4_s}) {
     Record record = outbox_record();
     record.input.clear();
+    record.exchanges.push_back({.at = Time{} + 1_s, .client = 2, .server = 1, .connection = 7});
     for (const Duration at : {1_s, 2_s, 3_s}) {
       record.input.push_back({.sent = Time{} + at, .acknowledged = Time{} + at});
       record.exchanges.push_back({.at = Time{} + at + delay, .client = 2, .server = 1, .connection = 7});

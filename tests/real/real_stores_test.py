@@ -52,7 +52,7 @@ class Stores(unittest.TestCase):
         text = self.wavetank(1, "stores", "workers.command=[python3, archive.py, --commit-first]",
                              KILL[:-1] + restarts + "]")
         for output in ("table", "collection", "hashes", "log"):
-            self.assertRegex(text, rf"{output}: 100 results expected, \d+ lost")
+            self.assertRegex(text, rf"{output}: 100 results expected, \d+ (lost|missing after)")
 
     def test_the_windowed_job_passes(self):
         self.wavetank(0, "avro-windows")
