@@ -15,19 +15,67 @@ bool overtakes(const Call& call, const Call& late) {
          call.sent() + call.request->delay < late.sent() + late.request->delay && call.accepted();
 }
 
-/// The late EndTxn must have separated the result from its offset, and in the direction that explains the damage.
+/// The retry that ended the transaction for which `late` was meant; null if none overtook it.
+const Call* overtaking_end(const Calls& calls, const Call& late) {
+  const Call* latest = nullptr;
+  for (const Call* each : calls.sent_by(late.by, "EndTxn", {late.sent(), late.sent() + late.request->delay}))
+    if (overtakes(*each, late)) latest = each;
+  return latest;
+}
+
+/// The part of the next transaction that a late EndTxn has ended.
+class EndedPart {
+ public:
+  EndedPart(const Calls& calls, const Call& late, const Call& previous_end)
+      : calls_(calls), late_(late), previous_end_(previous_end) {}
+
+  /// The request was answered before the EndTxn arrived.
+  bool surely_has(const Call& call) const {
+    return is_in_next(call) && call.done() < late_.sent() + late_.request->delay;
+  }
+
+  /// A request can also slip in until the broker has written the marker. If that of a late commit took effect although
+  /// the producer did not commit it, it has.
+  bool may_have(const Call& call) const {
+    if (!is_in_next(call)) return false;
+    return overtakes(call, late_) || (commits_transaction(&late_) && call.sent() < late_.done() + kLongestMarkerDelay &&
+                                      !commits_transaction(calls_.transaction_end(call)));
+  }
+
+ private:
+  static constexpr Duration kLongestMarkerDelay = 1_s;
+
+  bool is_in_next(const Call& call) const {
+    return same_producer(call, late_) && call.sent() > previous_end_.sent() && call.accepted();
+  }
+
+  const Calls& calls_;
+  const Call& late_;
+  const Call& previous_end_;
+};
+
+/// The late EndTxn must have separated the result from its offset, and in the direction that explains the damage: a
+/// commit of the result alone duplicates it and one of the offset alone loses it, and an abort does the opposite.
 Explanation split_transaction(const Trail& trail, const Call& late) {
   const Calls& calls = trail.calls();
-  const Call* const previous_end = calls.last("EndTxn", [&](const Call& call) { return overtakes(call, late); });
+  const Call* const previous_end = overtaking_end(calls, late);
   if (previous_end == nullptr) return std::nullopt;
-  const auto is_hit = [&](const Call& call) { return overtakes(call, late) && call.sent() > previous_end->sent(); };
-  const auto write = std::ranges::find_if(trail.batches(), [&](const Batch* each) { return is_hit(*each->call); });
-  const bool hit_result = write != trail.batches().end();
-  const Call* const offsets = calls.commit_beyond(trail.input(), is_hit);
-  const bool duplicates = hit_result == commits_transaction(&late);
-  if (hit_result == (offsets != nullptr) || duplicates != trail.is(DamagedResult::Kind::kDuplicated))
-    return std::nullopt;
+  const EndedPart part(calls, late, *previous_end);
+  const bool hit_result = trail.is(DamagedResult::Kind::kDuplicated) == commits_transaction(&late);
+  const auto is_hit = [&](const Call& call, bool expected) {
+    return expected ? part.may_have(call) : part.surely_has(call);
+  };
+  const auto write =
+      std::ranges::find_if(trail.batches(), [&](const Batch* each) { return is_hit(*each->call, hit_result); });
+  const Call* const offsets =
+      calls.commit_beyond(trail.input(), [&](const Call& call) { return is_hit(call, !hit_result); });
+  if ((write != trail.batches().end()) != hit_result || (offsets != nullptr) == hit_result) return std::nullopt;
   if (offsets != nullptr && offsets != calls.commit_beyond(trail.input())) return std::nullopt;
+  // A record that came again had another chance, and was lost in another way.
+  const std::vector<const Call*> fetches = calls.deliveries(trail.input());
+  if (trail.is(DamagedResult::Kind::kLost) && !fetches.empty() && fetches.back()->done() > late.done() &&
+      commit_after(calls, *fetches.back(), trail.input()) != nullptr)
+    return std::nullopt;
   const Call* const next = calls.first(
       "EndTxn", [&](const Call& call) { return same_producer(call, late) && call.sent() > previous_end->sent(); });
   return Story(calls, partition_of(trail.input()))
@@ -87,19 +135,18 @@ bool may_have_failed(const Call& call) {
 
 Explanation explain_late_transaction_end(const Trail& trail) {
   if (!is_lost_or_duplicated(trail) || !trail.owns_inputs()) return std::nullopt;
-  for (const Call& call : trail.calls().all())
-    if (call.api() == "EndTxn" && call.request->delay > 0_s && call.accepted())
-      if (Explanation found = split_transaction(trail, call)) return found;
+  for (const Call* call : trail.calls().of("EndTxn"))
+    if (call->request->delay > 0_s && call->accepted())
+      if (Explanation found = split_transaction(trail, *call)) return found;
   return std::nullopt;
 }
 
 Explanation explain_reused_offset(const Trail& trail) {
   if (!is_lost_or_duplicated(trail)) return std::nullopt;
   for (const Batch* own : trail.batches())
-    for (const Batch& other : trail.calls().batches())
-      if (own->collides_with(other))
-        if (Explanation found = reused_offset(trail, *std::min(own, &other), *std::max(own, &other), *own))
-          return found;
+    for (const Batch* other : trail.calls().batches_to(own->partition))
+      if (own->collides_with(*other))
+        if (Explanation found = reused_offset(trail, *std::min(own, other), *std::max(own, other), *own)) return found;
   return std::nullopt;
 }
 
@@ -119,19 +166,20 @@ Explanation explain_reordering(const Calls& calls, const ResultPair& pair) {
              return other.call != retry && other.offset() >= 0 && other.sent->digest == batch.sent->digest;
            });
   };
-  const auto failed = std::ranges::find_if(calls.batches(), [&](const Batch& batch) {
-    return batch.call->by == overtaking->by && batch.partition == output && batch.call->sent() < overtaking->sent() &&
-           (!batch.accepted() || batch.call->done() > overtaking->done()) && carried(batch);
+  const std::span<const Batch* const> batches = calls.batches_to(output);
+  const auto failed = std::ranges::find_if(batches, [&](const Batch* batch) {
+    return batch->call->by == overtaking->by && batch->call->sent() < overtaking->sent() &&
+           (!batch->accepted() || batch->call->done() > overtaking->done()) && carried(*batch);
   });
-  if (failed == calls.batches().end()) return std::nullopt;
+  if (failed == batches.end()) return std::nullopt;
   return Story(calls, output)
-      .show(&*failed)
+      .show(*failed)
       .show(overtaking, true)
       .show(retry)
       .say(fmt::format(
           "{} sent the result of {} in a Produce that {}. A later Produce succeeded first, so the result of "
           "offset {} stands before it in {}.",
-          calls.name(overtaking->by.node), place_text(late), failure_text(*failed),
+          calls.name(overtaking->by.node), place_text(late), failure_text(**failed),
           calls.record().input[pair.first.input].offset, partition_name(output)))
       .as(kOvertakenRetry);
 }

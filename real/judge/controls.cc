@@ -41,10 +41,6 @@ void conclude_with_controls(std::span<const ControlRun> controls, scenarios::Run
     if (!doubt.empty() && finding.verdict == Verdict::kViolated && finding.invariant == "convergence")
       faults::waive_finding(finding, finding.summary + ", " + doubt);
   run.outcome = scenarios::outcome_of(run.findings);
-  if (run.real && run.outcome == scenarios::Outcome::kHeld) {
-    run.real->cause.reset();
-    run.real->causes.clear();
-  }
   for (const ControlRun& control : controls)
     if (control.kind == ControlRun::Kind::kReplay) note_replay(control, run);
 }
