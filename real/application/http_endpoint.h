@@ -4,8 +4,8 @@
 #include <memory>
 #include <string>
 
-#include "real/application/http_session.h"
 #include "real/run/experiment.h"
+#include "real/run/http_session.h"
 #include "real/run/site.h"
 
 namespace wavetank::real {

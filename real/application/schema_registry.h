@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "real/application/http_session.h"
+#include "real/run/http_session.h"
 #include "verify/sources/avro_schema.h"
 
 namespace wavetank::real {

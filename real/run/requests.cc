@@ -10,6 +10,7 @@
 #include "env/counted.h"
 #include "env/escape.h"
 #include "io/output_file.h"
+#include "real/run/http_session.h"
 
 namespace wavetank::real {
 namespace {
@@ -19,30 +20,21 @@ constexpr Duration kShortestRequestBackoff = 250_ms;
 constexpr Duration kLongestRequestBackoff = 2_s;
 /// A client whose requests fail keeps this many until the fault has ended, so that they can show a recovery.
 constexpr size_t kReservedRequests = 3;
-constexpr size_t kLongestKeptReply = 64 << 10;
 constexpr size_t kQuotedReplyBytes = 200;
-constexpr std::string_view kEndOfHttpHeader = "\r\n\r\n";
-
-/// The status of the final reply, or "" if that has not come. Removes interim replies such as 103.
-std::string final_http_status(std::string& received) {
-  for (size_t end = 0;
-       received.starts_with("HTTP/1.") && (end = received.find(kEndOfHttpHeader)) != std::string::npos;) {
-    if (received[9] != '1') return received.substr(9, 3);
-    received.erase(0, end + kEndOfHttpHeader.size());
-  }
-  return {};
-}
 
 std::string quoted_reply(std::string_view text) {
   text = text.substr(0, text.find_last_not_of(" \r\n") + 1);
   return text.empty() ? "" : fmt::format(" (\"{}\")", escape::excerpt(text, kQuotedReplyBytes));
 }
 
-std::string http_failure(std::string& received, const std::string& without_reply) {
-  const std::string status = final_http_status(received);
-  if (status.empty()) return without_reply + quoted_reply(received);
-  return "got status " + status +
-         quoted_reply(received.substr(received.find(kEndOfHttpHeader) + kEndOfHttpHeader.size()));
+/// "" if the reply acknowledges its request. `unfinished` says why no more of it will come.
+std::string http_failure(const HttpReply& reply, const std::string& unfinished) {
+  const std::string quoted = quoted_reply(reply.beginning());
+  if (reply.status() >= 300) return fmt::format("got status {}{}", reply.status(), quoted);
+  if (reply.state() == HttpReply::State::kComplete) return {};
+  if (reply.state() == HttpReply::State::kMalformed) return "got a malformed reply" + quoted;
+  if (reply.status() == 0) return unfinished + quoted;
+  return fmt::format("{} before the end of its reply, which had status {}{}", unfinished, reply.status(), quoted);
 }
 
 bool awaits_end_of_fault(const Record& record) {
@@ -139,23 +131,25 @@ void RequestSender::send(Client& client, const SocketPointer& socket) {
   request.server = client.server;
   request.began = site_.now();
   socket->write(input.encode(next.value), [] {});
-  read_reply(client, socket, next.entry);
-  site_.world.loop.call_at(site_.world.loop.now() + input.timeout, [this, &client, &input, entry = next.entry,
+  const auto reply = std::make_shared<HttpReply>();
+  read_reply(client, socket, next.entry, reply);
+  site_.world.loop.call_at(site_.world.loop.now() + input.timeout, [this, &client, &input, entry = next.entry, reply,
                                                                     open = std::weak_ptr<Socket>(socket)] {
     if (awaits(client, entry))
-      conclude(client, http_failure(client.received, "timed out after " + format_option(input.timeout)));
+      conclude(client, http_failure(*reply, "timed out after " + format_option(input.timeout)));
     if (const SocketPointer own = open.lock()) own->reset();
   });
 }
 
-/// Reads on after an acknowledgement, because a server may cancel the work of a client that has left.
-void RequestSender::read_reply(Client& client, const SocketPointer& socket, size_t entry) {
-  socket->read([this, &client, socket, entry](std::string_view bytes) {
-    if (!bytes.empty()) read_reply(client, socket, entry);
+/// Only a complete reply acknowledges, because a streaming handler sends its status before its work is done. Reads on
+/// afterwards, because a server may cancel the work of a client that has left.
+void RequestSender::read_reply(Client& client, const SocketPointer& socket, size_t entry,
+                               const std::shared_ptr<HttpReply>& reply) {
+  socket->read([this, &client, socket, entry, reply](std::string_view bytes) {
+    if (!bytes.empty()) read_reply(client, socket, entry, reply);
     if (!awaits(client, entry)) return;
-    if (client.received.size() < kLongestKeptReply) client.received += bytes;
-    if (final_http_status(client.received).starts_with('2')) return conclude(client, "");
-    if (bytes.empty()) conclude(client, http_failure(client.received, "lost its connection"));
+    reply->receive(bytes);
+    if (reply->state() != HttpReply::State::kOpen) conclude(client, http_failure(*reply, "lost its connection"));
   });
 }
 

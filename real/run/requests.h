@@ -11,6 +11,8 @@
 
 namespace wavetank::real {
 
+class HttpReply;
+
 class RequestSender {
  public:
   /// `site` must outlive the sender.
@@ -43,7 +45,7 @@ class RequestSender {
     Duration backoff;
     NodeId server = kNoNode;  // of the latest attempt
     std::string trouble;      // likewise
-    std::string received;
+    std::string received;     // the end of what a command has printed
   };
 
   InputEntry& entry_of(const Client& client) { return site_.recorder.record().input.at(client.queue.front().entry); }
@@ -51,7 +53,7 @@ class RequestSender {
   static bool awaits(const Client& client, size_t entry) { return client.busy && client.queue.front().entry == entry; }
   void connect(Client& client);
   void send(Client& client, const SocketPointer& socket);
-  void read_reply(Client& client, const SocketPointer& socket, size_t entry);
+  void read_reply(Client& client, const SocketPointer& socket, size_t entry, const std::shared_ptr<HttpReply>& reply);
   void run_command(Client& client);
   void conclude(Client& client, const std::string& error);
 
