@@ -137,6 +137,7 @@ class FileStore final : public Program {
 };
 
 /// `api STEP…` serves HTTP. For each request, it takes the steps `store`, `produce` and `reply` in the given order.
+/// `begin-reply` and `end-reply` send the header and the last chunk of a streamed reply.
 class HttpApi final : public Program {
  public:
   using Program::Program;
@@ -167,6 +168,10 @@ class HttpApi final : public Program {
     const std::string& step = order_.command.arguments[number];
     if (step == "reply") {
       answer(client, "201 Created");
+      return take_step(number + 1, client, value);
+    }
+    if (step == "begin-reply" || step == "end-reply") {
+      client->write(step == "end-reply" ? "0\r\n\r\n" : "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n", [] {});
       return take_step(number + 1, client, value);
     }
     const NodeId broker = kafka_.live_brokers.empty() ? 0 : *kafka_.live_brokers.begin();
