@@ -6,10 +6,13 @@
 
 #include <algorithm>
 #include <cctype>
+#include <filesystem>
+#include <fstream>
 #include <set>
 
 #include "env/escape.h"
 #include "env/text.h"
+#include "real/record/configuration_files.h"
 #include "scenarios/text/reader.h"
 #include "scenarios/text/real_section.h"
 #include "scenarios/text/secret_values.h"
@@ -18,12 +21,68 @@
 namespace wavetank::real {
 namespace {
 
+using scenarios::Secrecy;
+
 constexpr size_t kShortestCredential = 3;
+constexpr size_t kShortestSecretInData = 6;
 /// A text of this length does not occur by coincidence.
 constexpr size_t kDistinctiveLength = 8;
 constexpr size_t kShortestUnnamedToken = 16;
 
 bool is_letter_or_digit(char c) { return std::isalnum(static_cast<unsigned char>(c)) != 0; }
+
+bool has_any_digit(const std::string& text) { return text.find_first_of("0123456789") != std::string::npos; }
+
+/// Whether a log can hide it without losing words such as `1`, `true` or `north`.
+bool is_recognisable(const std::string& text, Secrecy secrecy) {
+  if (secrecy == Secrecy::kCredential) return text.size() >= kShortestCredential;
+  return text.size() >= kDistinctiveLength || (secrecy == Secrecy::kLikely && text.size() >= kShortestSecretInData &&
+                                               has_any_digit(text) && !scenarios::is_ordinary_value(text));
+}
+
+/// Whether it cannot be mistaken for a number, a time, a field's name or another ordinary part of a result.
+bool differs_from_data(const std::string& text, Secrecy secrecy) {
+  if (text.find_first_not_of("0123456789+-.:TZ ") == std::string::npos) return false;
+  if (secrecy == Secrecy::kSetting)
+    return text.size() >= kShortestUnnamedToken && has_any_digit(text) &&
+           text.find_first_of("{[\", ") == std::string::npos;
+  if (secrecy == Secrecy::kLikely)
+    return text.size() >= kDistinctiveLength && !scenarios::is_plain_word(text) &&
+           !scenarios::is_ordinary_value(text) && text.find_first_of("{[\"") == std::string::npos;
+  const bool name = text.find_first_not_of("abcdefghijklmnopqrstuvwxyz_") == std::string::npos;
+  return name ? text.size() > kDistinctiveLength : text.size() >= kShortestSecretInData;
+}
+
+/// What a program may print by itself: the token of `Bearer TOKEN`, a cookie of `a=COOKIE; b=COOKIE`, the password of
+/// `USER:PASSWORD`, or the beginning of `TOKEN -Xmx1g`.
+std::vector<scenarios::Secret> pieces_of_secret(const std::string& text, Secrecy secrecy) {
+  const std::vector<std::string> words = words_of(text, " ;,");
+  std::vector<scenarios::Secret> pieces;
+  const bool has_scheme = words.size() > 1 && scenarios::is_plain_word(words.front()) && !words[1].starts_with('-');
+  for (size_t i = has_scheme ? 1 : 0; i < words.size(); ++i) {
+    const std::string& word = words[i];
+    const size_t mark = word.find_first_of("=:");
+    const bool pair = mark < word.find_last_not_of('=') && !mentions(word, "://");
+    const bool main = !pair && i == (has_scheme ? 1U : 0U);
+    const std::string piece = pair ? word.substr(mark + 1) : word;
+    if (piece.size() < text.size() && (main || !scenarios::is_plain_word(piece)) && !word.starts_with('-'))
+      pieces.push_back({piece, main ? secrecy : Secrecy::kLikely});
+  }
+  return pieces;
+}
+
+std::string beginnings_of_samples(const scenarios::Node& root) {
+  constexpr size_t kExamined = 1 << 20;
+  const scenarios::Node* const inputs = root.find("inputs");
+  std::string all;
+  for (size_t i = 0; inputs != nullptr && i < inputs->entries.size(); ++i) {
+    const scenarios::Node* const file = inputs->entries[i].value.find("file");
+    if (std::error_code ignored; file == nullptr || !std::filesystem::is_regular_file(file->text, ignored)) continue;
+    std::string bytes(kExamined, '\0');
+    all.append(bytes, 0, static_cast<size_t>(std::ifstream(file->text).read(bytes.data(), kExamined).gcount()));
+  }
+  return all;
+}
 
 std::set<std::string> spellings_of_secret(const std::string& text) {
   const std::string json = escape::json(text);
@@ -34,11 +93,15 @@ std::set<std::string> spellings_of_secret(const std::string& text) {
   return spellings;
 }
 
-/// A short secret counts only as a whole word.
-void replace_secret(std::string& text, const std::string& secret, std::string_view replacement) {
+/// A short secret counts only as a whole word, or glued to a short option.
+void replace_secret(std::string& text, const std::string& secret, std::string_view replacement, bool keeps_names) {
   for (size_t at = text.find(secret); at != std::string::npos;) {
-    const bool inside = (at > 0 && is_letter_or_digit(text[at - 1])) || is_letter_or_digit(text[at + secret.size()]);
-    const bool replaced = !inside || secret.size() >= kDistinctiveLength;
+    const bool glued = at >= 2 && text[at - 2] == '-' && (at == 2 || !is_letter_or_digit(text[at - 3]));
+    const size_t end = at + secret.size();
+    const bool inside = (at > 0 && is_letter_or_digit(text[at - 1]) && !glued) || is_letter_or_digit(text[end]);
+    // The scenario names the fields of results, so the name of a JSON member must stay.
+    const bool name = keeps_names && text.compare(end, 2, "\":") == 0;
+    const bool replaced = !name && (!inside || secret.size() >= kDistinctiveLength);
     if (replaced) text.replace(at, secret.size(), replacement);
     at = text.find(secret, at + (replaced ? replacement.size() : 1));
   }
@@ -53,54 +116,59 @@ Secrets::Secrets(const scenarios::Scenario& scenario) {
     if (const scenarios::Node* const section = document.root.find(key))
       for (const scenarios::Node::Entry& entry : section->entries) visible += entry.key + "\n";
   for (const scenarios::SecretValue& value : scenarios::secret_values_in(document.root))
-    for (const scenarios::SecretPart& part : value.parts)
-      add(value.text_of(part), !value.of_env || scenarios::names_credential(part.name) || part.name.ends_with("_KEY"),
-          visible);
+    for (const scenarios::SecretPart& part : value.parts) add(value.text_of(part), part.secrecy, visible);
+  add_inherited(visible);
+  // A header may repeat a value of the records, such as their tenant.
+  const bool any_likely = std::ranges::count(secrets_, Secrecy::kLikely, &Secret::secrecy) != 0;
+  const std::string samples = any_likely ? beginnings_of_samples(document.root) : "";
+  for (size_t i = 0; i < secrets_.size(); ++i) {
+    Secret& secret = secrets_[i];
+    secret.label = fmt::format("s{}", i);
+    secret.in_data &= secret.secrecy != Secrecy::kLikely || !mentions(samples, secret.text);
+  }
+  // A file can change between two runs, whose results must still compare. So its secrets have no numbers, and results
+  // hide only those that are certain.
+  for (const scenarios::Secret& secret : secrets_of_configuration_files(scenario, document.root))
+    add(secret.text, secret.secrecy, visible);
+  for (Secret& secret : secrets_) secret.in_data &= !secret.label.empty() || secret.secrecy == Secrecy::kCredential;
+  std::ranges::stable_sort(secrets_, std::greater<>(), [](const Secret& secret) { return secret.text.size(); });
+}
+
+void Secrets::add_inherited(const std::string& visible) {
   for (char** each = environ; *each != nullptr; ++each) {
     const std::string_view variable = *each;
     const size_t equals = variable.find('=');
     const std::string value(variable.substr(equals + 1));
     if (value.size() >= kDistinctiveLength && !variable.starts_with("PWD=") &&
         scenarios::names_credential(variable.substr(0, equals)))
-      add(value, true, visible);
+      add(value, Secrecy::kCredential, visible);
     else
       for (const scenarios::SecretPart& part : scenarios::credentials_in(value))
-        if (part.size >= kDistinctiveLength) add(value.substr(part.begin, part.size), true, visible);
+        if (part.size >= kDistinctiveLength) add(value.substr(part.begin, part.size), Secrecy::kCredential, visible);
   }
-  std::ranges::stable_sort(secrets_, std::greater<>(), [](const Secret& secret) { return secret.text.size(); });
 }
 
-void Secrets::add(const std::string& text, bool credential, const std::string& visible) {
-  if (text.size() < (credential ? kShortestCredential : kDistinctiveLength)) return;
+void Secrets::add(const std::string& text, Secrecy secrecy, const std::string& visible) {
+  if (!is_recognisable(text, secrecy) || text == scenarios::kHiddenValue) return;
   for (const scenarios::SecretPart& part : scenarios::credentials_in(text))
-    add(text.substr(part.begin, part.size), true, visible);
-  // A value may go on after the secret, as in -Dtoken=… -Xmx1g, or begin before it, as in Bearer ….
-  if (credential && text.find(' ') != std::string::npos) {
-    if (text.starts_with("Bearer ") || text.starts_with("Basic "))
-      add(text.substr(text.find(' ') + 1), true, visible);
-    else
-      add(text.substr(0, text.find(' ')), true, visible);
-  }
-  const bool digits = text.find_first_of("0123456789") != std::string::npos;
-  const bool number_or_time = text.find_first_not_of("0123456789+-.:TZ ") == std::string::npos;
-  const bool name = text.find_first_not_of("abcdefghijklmnopqrstuvwxyz_") == std::string::npos;
-  const bool token =
-      text.size() >= kShortestUnnamedToken && digits && text.find_first_of("{[\", ") == std::string::npos;
-  const bool in_data = !number_or_time && (credential ? text.size() > (name ? kDistinctiveLength : 5) : token);
-  const bool in_text = credential || visible.find(text + "\n") == std::string::npos;
-  for (const std::string& spelling : spellings_of_secret(text)) secrets_.push_back({spelling, in_text, in_data});
+    add(text.substr(part.begin, part.size), Secrecy::kCredential, visible);
+  if (secrecy != Secrecy::kSetting)
+    for (const scenarios::Secret& piece : pieces_of_secret(text, secrecy)) add(piece.text, piece.secrecy, visible);
+  const bool in_text = secrecy == Secrecy::kCredential || !mentions(visible, text + "\n");
+  for (const std::string& spelling : spellings_of_secret(text))
+    secrets_.push_back({spelling, secrecy, in_text, in_text && differs_from_data(text, secrecy)});
 }
 
 std::string Secrets::hidden(std::string text) const {
   for (const Secret& secret : secrets_)
-    if (secret.in_text) replace_secret(text, secret.text, scenarios::kHiddenValue);
+    if (secret.in_text) replace_secret(text, secret.text, scenarios::kHiddenValue, false);
   return text;
 }
 
 void Secrets::mask(std::string& bytes) const {
-  for (size_t i = 0; i < secrets_.size(); ++i)
-    if (const Secret& secret = secrets_[i]; secret.in_data && bytes.find(secret.text) != std::string::npos)
-      replace_secret(bytes, secret.text, fmt::format("{:*^{}}", fmt::format("s{}", i), secret.text.size()));
+  for (const Secret& secret : secrets_)
+    if (secret.in_data && mentions(bytes, secret.text))
+      replace_secret(bytes, secret.text, fmt::format("{:*^{}}", secret.label, secret.text.size()), true);
 }
 
 void Secrets::hide(Record& record) const {

@@ -6,12 +6,14 @@
 
 #include "real/record/record.h"
 #include "scenarios/scenario.h"
+#include "scenarios/text/credentials.h"
 
 namespace wavetank::real {
 
 class Secrets {
  public:
-  /// Those of the scenario, and the inherited environment variables that are named like credentials.
+  /// Those of the scenario and of its configuration files, and the inherited environment variables that are named like
+  /// credentials.
   explicit Secrets(const scenarios::Scenario& scenario);
 
   /// Text for people. A short value of `env`, such as `1` or `true`, stays unless it is named like a credential.
@@ -19,18 +21,21 @@ class Secrets {
   Error hidden(const Error& error) const { return {error.code, hidden(error.message), hidden(error.hint)}; }
   /// In the logs, the events and the clients' ids.
   void hide(Record& record) const;
-  /// Each secret gets a mask of its own and of its length, so results stay readable and compare as before. The
-  /// references must have passed through here too.
+  /// Each secret gets a mask of its length, so results stay readable and compare as before. The references must have
+  /// passed through here too.
   void hide(std::vector<Stream>& streams) const;
 
  private:
   struct Secret {
     std::string text;
+    scenarios::Secrecy secrecy;
     bool in_text = true;   ///< false: it is only the name of a topic or a service
     bool in_data = false;  ///< it cannot be mistaken for a number, a field's name or another ordinary part of a result
+    std::string label = {};  ///< within its mask
   };
 
-  void add(const std::string& text, bool credential, const std::string& visible);
+  void add(const std::string& text, scenarios::Secrecy secrecy, const std::string& visible);
+  void add_inherited(const std::string& visible);
   void mask(std::string& bytes) const;
 
   std::vector<Secret> secrets_;  // the longest first, because one may contain another

@@ -1,8 +1,13 @@
 // Where the end of a value is uncertain, the longer one is taken.
 #include "scenarios/text/credentials.h"
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include <algorithm>
 #include <cctype>
+
+#include "env/text.h"
 
 namespace wavetank::scenarios {
 namespace {
@@ -14,6 +19,7 @@ constexpr std::string_view kCredentialEndings[] = {
     "authorization", "requirepass", "storepass",  "keypass"};
 /// These count only as the last word, so that `bypass` and `oauth` are no credentials.
 constexpr std::string_view kCredentialWords[] = {"pass", "pwd", "pw", "auth"};
+constexpr std::string_view kSuspectWords = "bearer cookie dsn hmac jwt salt sas sig signature";
 /// An option such as `--stripe-key` is a credential, unless it names a part of the data.
 constexpr std::string_view kDataKeys[] = {"partition", "message", "record",      "routing", "primary", "sort",  "group",
                                           "join",      "shard",   "idempotency", "id",      "print",   "parse", "by"};
@@ -79,24 +85,46 @@ SecretPart value_of_credential(std::string_view text, size_t begin, size_t end) 
   return until(value, whole_argument ? "" : text[mark] == ':' ? "\n" : " \t\n");
 }
 
+/// `PASSWORD 'VALUE'` or `IDENTIFIED BY 'VALUE'`, whose first word goes from `begin` to `end`.
+SecretPart password_of_statement(std::string_view text, size_t begin, size_t end) {
+  const std::string word = lower_case(text.substr(begin, end - begin));
+  const std::string_view link = word == "identified" ? " by '" : " '";
+  if ((word != "identified" && word != "password") || lower_case(text.substr(end, link.size())) != link) return {};
+  const size_t value = end + link.size();
+  return {value, std::min(text.find('\'', value), text.size()) - value, "sql-password"};
+}
+
 }  // namespace
 
 bool names_credential(std::string_view name) {
   if (!std::ranges::all_of(name, is_option_character) || name.starts_with("--no-")) return false;
-  std::string letters;
-  size_t last_word = 0;
+  const std::vector<std::string> words = words_of_name(name);
+  const std::string letters = fmt::to_string(fmt::join(words, ""));
+  return names_key_option(name) ||
+         std::ranges::any_of(kCredentialEndings, [&](std::string_view ending) { return letters.ends_with(ending); }) ||
+         (!words.empty() && std::ranges::count(kCredentialWords, words.back()) > 0);
+}
+
+bool suggests_credential(std::string_view name) {
+  const std::vector<std::string> words = words_of_name(name);
+  for (size_t i = 0; i < words.size(); ++i) {
+    const bool of_data = i > 0 && std::ranges::count(kDataKeys, words[i - 1]) != 0;
+    if (names_credential(words[i]) || is_among(words[i], kSuspectWords) || (words[i] == "key" && !of_data)) return true;
+  }
+  return names_credential(name);
+}
+
+std::vector<std::string> words_of_name(std::string_view name) {
+  std::vector<std::string> words;
   unsigned char previous = ' ';
   for (const unsigned char c : name) {
     if (std::isalpha(c) != 0) {
-      if (std::isalpha(previous) == 0 || (std::islower(previous) != 0 && std::isupper(c) != 0))
-        last_word = letters.size();
-      letters += static_cast<char>(std::tolower(c));
+      if (std::isalpha(previous) == 0 || (std::islower(previous) != 0 && std::isupper(c) != 0)) words.emplace_back();
+      words.back() += static_cast<char>(std::tolower(c));
     }
     previous = c;
   }
-  return names_key_option(name) ||
-         std::ranges::any_of(kCredentialEndings, [&](std::string_view ending) { return letters.ends_with(ending); }) ||
-         std::ranges::count(kCredentialWords, std::string_view(letters).substr(last_word)) > 0;
+  return words;
 }
 
 std::vector<SecretPart> credentials_in(std::string_view text) {
@@ -108,6 +136,7 @@ std::vector<SecretPart> credentials_in(std::string_view text) {
                       : names_credential(text.substr(begin, end - begin)) ? value_of_credential(text, begin, end)
                                                                           : SecretPart();
     if (part.size == 0 && end > begin && text.substr(end).starts_with(':')) part = password_of_login(text, end);
+    if (part.size == 0) part = password_of_statement(text, begin, end);
     begin = part.size != 0 ? part.begin + part.size : end + 1;
     if (part.size != 0) parts.push_back(std::move(part));
   }

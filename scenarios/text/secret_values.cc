@@ -6,8 +6,13 @@
 #include <algorithm>
 #include <cctype>
 #include <map>
+#include <span>
 
+#include "env/text.h"
+#include "scenarios/text/command_secrets.h"
 #include "scenarios/text/real_section.h"
+#include "scenarios/text/request_text.h"
+#include "scenarios/text/setting_secrets.h"
 
 namespace wavetank::scenarios {
 namespace {
@@ -17,33 +22,108 @@ constexpr std::string_view kSectionsWithSecrets[] = {"real",   "workers", "progr
 constexpr std::string_view kKeysWithSecrets[] = {".env",  ".command", ".database",  ".output",
                                                  ".http", ".headers", "properties", ".arguments"};
 
-/// Also lists the scalars that have no secret by themselves. `previous` is the item before `node` in a list.
-void collect_secret_values(Node& node, const std::string& key, const std::string& previous,
-                           std::vector<SecretValue>& values) {
+/// A shorter value of `env`, such as `true`, helps to understand a message about its line.
+constexpr size_t kShortestMaskedSetting = 8;
+
+bool holds_command(const std::string& key) { return key.ends_with(".command") || key.ends_with(".arguments"); }
+
+/// Adds those of `found` that overlap no part of the value.
+void add_free_parts(const std::vector<SecretPart>& found, SecretValue& value) {
+  for (const SecretPart& part : found) {
+    const auto overlaps = [&](const SecretPart& other) {
+      return part.begin < other.begin + other.size && other.begin < part.begin + part.size;
+    };
+    if (std::ranges::none_of(value.parts, overlaps)) value.parts.push_back(part);
+  }
+  std::ranges::sort(value.parts, {}, &SecretPart::begin);
+}
+
+/// Of NAME=VALUE in `env` or in properties.
+std::vector<SecretPart> secrets_of_pair(const std::string& text, bool of_env) {
+  const size_t equals = text.find('=');
+  if (equals >= text.size() - 1) return {};
+  const std::string name = text.substr(0, equals);
+  const std::string value = text.substr(equals + 1);
+  std::optional<Secrecy> secrecy;
+  if (of_env)
+    secrecy = names_credential(name) || name.ends_with("_KEY") ? Secrecy::kCredential : Secrecy::kSetting;
+  else if (!is_partly_hidden(value))
+    secrecy = secrecy_of_setting(name, value);
+  if (!secrecy) return {};
+  return {{equals + 1, value.size(), name, *secrecy}};
+}
+
+/// The credentials that their names show, except where a field of the record stands for the value.
+std::vector<SecretPart> named_secrets_of_request(const std::string& text) {
+  std::vector<SecretPart> parts = credentials_in(text);
+  std::erase_if(parts, [&](const SecretPart& part) {
+    const std::string value = text.substr(part.begin, part.size);
+    return !field_references_in(value).empty();
+  });
+  return parts;
+}
+
+void find_secrets_of_scalar(SecretValue& value) {
+  const std::string& text = value.node->text;
+  const std::string& key = value.key;
+  if (key.starts_with("inputs.") && (key.ends_with(".http") || key.ends_with(".headers"))) {
+    value.parts = key.ends_with(".http") ? secrets_of_query(text) : secrets_of_header(text);
+    return add_free_parts(named_secrets_of_request(text), value);
+  }
+  if (value.of_env || key.ends_with("properties")) value.parts = secrets_of_pair(text, value.of_env);
+  add_free_parts(credentials_in(text), value);
+}
+
+/// `values` are the arguments. What a name shows comes first, because the variable that can supply it has that name.
+void find_secrets_of_command(std::span<SecretValue> values) {
+  std::vector<std::string> arguments;
+  for (const SecretValue& value : values) arguments.push_back(value.node->text);
+  const std::vector<std::vector<SecretPart>> placed = secrets_of_command(arguments);
+  for (size_t i = 0; i < values.size(); ++i) {
+    const std::string& text = arguments[i];
+    // `mysql -psecret` names nothing.
+    const bool after_option = i > 0 && arguments[i - 1].starts_with('-') &&
+                              (placed[i - 1].empty() || placed[i - 1].front().secrecy != Secrecy::kCredential);
+    if (after_option && names_credential(arguments[i - 1]) && !text.starts_with("--") && !text.empty())
+      values[i].parts = {{0, text.size(), arguments[i - 1]}};
+    std::vector<SecretPart> named = credentials_in(text);
+    // A place wins where it holds more than the name showed, as a header with several cookies does.
+    std::erase_if(named, [&](const SecretPart& part) {
+      return std::ranges::any_of(placed[i], [&](const SecretPart& other) {
+        return other.begin < part.begin && part.begin < other.begin + other.size;
+      });
+    });
+    add_free_parts(named, values[i]);
+    add_free_parts(placed[i], values[i]);
+  }
+}
+
+void collect_secret_values(Node& node, const std::string& key, std::vector<SecretValue>& values) {
   if (!key.empty() && std::ranges::count(kSectionsWithSecrets, std::string_view(key).substr(0, key.find('.'))) == 0)
     return;
   for (Node::Entry& entry : node.entries)
-    collect_secret_values(entry.value, key.empty() ? entry.key : fmt::format("{}.{}", key, entry.key), "", values);
-  for (size_t i = 0; i < node.items.size(); ++i)
-    collect_secret_values(node.items[i], key, i > 0 ? node.items[i - 1].text : "", values);
-  const std::string& text = node.text;
-  if (text.empty() ||
-      std::ranges::none_of(kKeysWithSecrets, [&](std::string_view each) { return key.ends_with(each); }))
-    return;
-  SecretValue& value = values.emplace_back(SecretValue{&node, key, {}, key.ends_with(".env")});
-  const size_t equals = text.find('=');
-  const bool login = (previous == "-u" || previous == "--user") && text.find(':') != std::string::npos;
-  if (value.of_env && equals < text.size() - 1)
-    value.parts = {{equals + 1, text.size() - equals - 1, text.substr(0, equals)}};
-  else if (login || (previous.starts_with('-') && names_credential(previous) && !text.starts_with("--")))
-    value.parts = {{0, text.size(), login ? "argument" : previous}};
+    collect_secret_values(entry.value, key.empty() ? entry.key : fmt::format("{}.{}", key, entry.key), values);
+  if (std::ranges::none_of(kKeysWithSecrets, [&](std::string_view each) { return key.ends_with(each); })) return;
+  std::vector<SecretValue> own;
+  for (Node& item : node.kind == Node::Kind::kList ? std::span<Node>(node.items) : std::span<Node>(&node, 1))
+    if (!item.text.empty()) own.push_back({&item, key, {}, key.ends_with(".env")});
+  if (holds_command(key))
+    find_secrets_of_command(own);
   else
-    value.parts = credentials_in(text);
+    std::ranges::for_each(own, find_secrets_of_scalar);
+  values.insert(values.end(), own.begin(), own.end());
 }
 
-/// An argument such as `-p VALUE` is a secret if another place shows that its value is a credential.
+/// A value that was hidden must be restored, whichever rule or release hid it.
+void add_hidden_parts(SecretValue& value) {
+  const std::string& text = value.node->text;
+  for (size_t at = text.find(kHiddenValue); at != std::string::npos; at = text.find(kHiddenValue, at + 1))
+    add_free_parts({{at, kHiddenValue.size(), "argument"}}, value);
+}
+
+/// An argument such as `-w VALUE` is a secret if another place shows that its value is a credential.
 void add_repeated_secrets(std::vector<SecretValue>& values) {
-  std::vector<std::string> known{std::string(kHiddenValue)};
+  std::vector<std::string> known;
   for (const SecretValue& value : values)
     for (const SecretPart& part : value.parts)
       if (names_credential(part.name)) known.push_back(value.text_of(part));
@@ -59,7 +139,7 @@ void add_repeated_secrets(std::vector<SecretValue>& values) {
 /// "WAVETANK_DB_PASSWORD" for "--db-password".
 std::string variable_of_argument(std::string_view name) {
   std::string variable = "WAVETANK_";
-  for (const unsigned char c : name.substr(name.find_first_not_of('-')))
+  for (const unsigned char c : name.substr(std::min(name.find_first_not_of('-'), name.size())))
     variable += std::isalnum(c) != 0 ? static_cast<char>(std::toupper(c)) : '_';
   return variable;
 }
@@ -73,10 +153,16 @@ std::string SecretValue::hidden() const {
 }
 
 std::vector<SecretValue> secret_values_in(Node& node, const std::string& key) {
-  std::vector<SecretValue> values;
-  collect_secret_values(node, key, "", values);
-  add_repeated_secrets(values);
+  std::vector<SecretValue> values = possible_secret_values_in(node, key);
   std::erase_if(values, [](const SecretValue& value) { return value.parts.empty(); });
+  return values;
+}
+
+std::vector<SecretValue> possible_secret_values_in(Node& node, const std::string& key) {
+  std::vector<SecretValue> values;
+  collect_secret_values(node, key, values);
+  add_repeated_secrets(values);
+  std::ranges::for_each(values, add_hidden_parts);
   // Two processes can have different values under one name.
   std::map<std::string, int> uses;
   for (SecretValue& value : values)
@@ -85,6 +171,19 @@ std::vector<SecretValue> secret_values_in(Node& node, const std::string& key) {
       if (const int number = ++uses[part.name]; number > 1) part.name += fmt::format("_{}", number);
     }
   return values;
+}
+
+void hide_secrets_in_excerpts(Document& scenario) {
+  for (const SecretValue& value : secret_values_in(scenario.root)) {
+    const auto first = static_cast<size_t>(value.node->line - 1);
+    for (const SecretPart& part : value.parts)
+      if (first < scenario.lines.size() && value.text_of(part) != kHiddenValue &&
+          (part.secrecy != Secrecy::kSetting || part.size >= kShortestMaskedSetting)) {
+        std::string& line = scenario.lines[first];
+        const size_t at = line.find(value.text_of(part), static_cast<size_t>(value.node->column - 1) + part.begin);
+        if (at != std::string::npos) line.replace(at, part.size, part.size, '*');
+      }
+  }
 }
 
 }  // namespace wavetank::scenarios

@@ -1,4 +1,4 @@
-// The secrets of a scenario: every value of `env`, and the credentials in its commands and addresses.
+// The secrets of a scenario: the values in `env`, headers and URL parameters, and those in commands and settings.
 #pragma once
 
 #include <string>
@@ -23,5 +23,10 @@ struct SecretValue {
 
 /// In the order of the file. `node` is the value of the dotted `key`, or else a whole scenario.
 std::vector<SecretValue> secret_values_in(Node& node, const std::string& key = {});
+/// Also has the scalars that are in a place for secrets and hold none.
+std::vector<SecretValue> possible_secret_values_in(Node& node, const std::string& key = {});
+
+/// Writes asterisks over the secrets in the lines that the problems of a scenario quote.
+void hide_secrets_in_excerpts(Document& scenario);
 
 }  // namespace wavetank::scenarios

@@ -7,8 +7,11 @@
 #include <algorithm>
 #include <cstdlib>
 #include <filesystem>
+#include <set>
+#include <span>
 
 #include "env/escape.h"
+#include "env/text.h"
 #include "scenarios/text/extends.h"
 #include "scenarios/text/reader.h"
 #include "scenarios/text/real_section.h"
@@ -44,18 +47,56 @@ std::string identity_of_secret(const SecretValue& value) {
   return fmt::format("{}\n{}\n{}", value.key, value.hidden(), name.substr(0, name.find_last_not_of("_0123456789") + 1));
 }
 
-/// For each of `values`, its text in the scenario file `path`; its hidden text if that file lacks it.
-std::vector<std::string> secrets_in_file(const std::vector<SecretValue>& values, const std::string& path,
-                                         const Scenario& scenario) {
+/// Whether `clear` is `text` with anything in the place of each hidden value.
+bool agrees_with_hidden(std::string_view text, std::string_view clear) {
+  size_t hidden = text.find(kHiddenValue);
+  if (hidden == std::string_view::npos || !clear.starts_with(text.substr(0, hidden))) return text == clear;
+  for (clear.remove_prefix(hidden);;) {
+    text.remove_prefix(hidden + kHiddenValue.size());
+    hidden = text.find(kHiddenValue);
+    if (hidden == std::string_view::npos) return clear.ends_with(text);
+    const size_t visible = clear.find(text.substr(0, hidden));
+    if (visible == std::string_view::npos) return false;
+    clear.remove_prefix(visible + hidden);
+  }
+}
+
+bool agrees_with_file(const SecretValue& value, const SecretValue& known) {
+  return agrees_with_hidden(value.node->text, known.node->text);
+}
+
+/// Where `value` is in `known`, if all of its list is the same there; else null. This does not depend on the rules that
+/// hid it, which differ between releases.
+const SecretValue* same_item_in(const std::vector<SecretValue>& known, const std::vector<SecretValue>& values,
+                                const SecretValue& value) {
+  const auto list_in = [&](const std::vector<SecretValue>& all) {
+    return std::span<const SecretValue>(std::ranges::find(all, value.key, &SecretValue::key),
+                                        static_cast<size_t>(std::ranges::count(all, value.key, &SecretValue::key)));
+  };
+  const std::span<const SecretValue> own = list_in(values);
+  const std::span<const SecretValue> other = list_in(known);
+  return std::ranges::equal(own, other, agrees_with_file) ? &other[static_cast<size_t>(&value - own.data())] : nullptr;
+}
+
+/// For each of `values`, which are all possible ones, its text in the scenario file `path`, if that file has it.
+std::vector<std::optional<std::string>> secrets_in_file(const std::vector<SecretValue>& values, const std::string& path,
+                                                        const Scenario& scenario) {
   const Sources sources = sources_of_file(path);
   Node root = sources.files.empty() ? Node() : merged_tree(sources, scenario);
-  std::vector<SecretValue> known = secret_values_in(root);
-  std::vector<std::string> texts;
-  texts.reserve(values.size());
-  for (const SecretValue& value : values) {
-    const auto match = std::ranges::find(known, identity_of_secret(value), identity_of_secret);
-    texts.push_back(match != known.end() ? match->node->text : value.hidden());
-    if (match != known.end()) known.erase(match);
+  const std::vector<SecretValue> known = possible_secret_values_in(root);
+  std::set<const SecretValue*> taken;
+  std::vector<std::optional<std::string>> texts(values.size());
+  for (size_t i = 0; i < values.size(); ++i) {
+    const SecretValue& value = values[i];
+    if (value.parts.empty()) continue;
+    const SecretValue* match = same_item_in(known, values, value);
+    for (const SecretValue& other : known)
+      if (match == nullptr && !other.parts.empty() && !taken.contains(&other) &&
+          identity_of_secret(other) == identity_of_secret(value) && agrees_with_file(value, other))
+        match = &other;
+    if (match == nullptr) continue;
+    taken.insert(match);
+    texts[i] = match->node->text;
   }
   return texts;
 }
@@ -65,13 +106,15 @@ std::vector<std::string> secrets_in_file(const std::vector<SecretValue>& values,
 std::string write_without_secrets(const Scenario& scenario, const std::string& folder) {
   std::string text = write_scenario(scenario, folder);
   Document document = parse_document("", text);
-  const std::vector<SecretValue> values = secret_values_in(document.root);
-  if (values.empty()) return text;
+  const std::vector<SecretValue> values = possible_secret_values_in(document.root);
+  if (std::ranges::all_of(values, [](const SecretValue& value) { return value.parts.empty(); })) return text;
   std::string origin(kOnlyEnvironment);
   // The scenario may be a reproducer itself.
   for (const std::string& path : {scenario.path, file_with_secrets(sources_of_file(scenario.path))}) {
-    const auto text_of = [](const SecretValue& value) { return value.node->text; };
-    if (path.empty() || !std::ranges::equal(values, secrets_in_file(values, path, scenario), {}, text_of)) continue;
+    const auto is_stored = [](const SecretValue& value, const std::optional<std::string>& stored) {
+      return value.parts.empty() || stored == value.node->text;
+    };
+    if (path.empty() || !std::ranges::equal(values, secrets_in_file(values, path, scenario), is_stored)) continue;
     const std::filesystem::path file = std::filesystem::absolute(path).lexically_normal();
     origin = folder.empty() ? file : file.lexically_relative(std::filesystem::absolute(folder).lexically_normal());
   }
@@ -82,13 +125,13 @@ std::vector<Problem> restore_secrets(Node& root, const Sources& sources, const S
   const Node* const given = root.find(kSecretsKey);
   if (given == nullptr || given->kind != Node::Kind::kScalar) return {};
   erase_key(root, kSecretsKey);
-  const std::vector<SecretValue> values = secret_values_in(root);
-  const std::vector<std::string> stored = secrets_in_file(values, file_with_secrets(sources), scenario);
+  const std::vector<SecretValue> values = possible_secret_values_in(root);
+  const auto stored = secrets_in_file(values, file_with_secrets(sources), scenario);
   std::vector<std::string> variables;
   for (size_t i = 0; i < values.size(); ++i) {
     const SecretValue& value = values[i];
-    if (value.node->text == value.hidden() && stored[i] != value.hidden()) {
-      value.node->text = stored[i];
+    if (const std::optional<std::string>& text = stored[i]; text && !mentions(*text, kHiddenValue)) {
+      value.node->text = *text;
       continue;
     }
     for (size_t k = value.parts.size(); k-- > 0;) {

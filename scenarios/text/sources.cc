@@ -10,6 +10,7 @@
 
 #include "env/escape.h"
 #include "env/limits.h"
+#include "scenarios/text/secret_values.h"
 #include "wavetank/option.h"
 
 namespace wavetank::scenarios {
@@ -49,6 +50,7 @@ Result<std::string> read_scenario_file(const std::string& path) {
 
 Document parse_scenario_document(const std::string& path, std::string_view text) {
   Document document = parse_document(path, text);
+  hide_secrets_in_excerpts(document);
   const Node& root = document.root;
   const Node* const version = root.find("version");
   uint64_t number = 0;

@@ -1,0 +1,114 @@
+// Source code is left out, because `password = read_password()` there would hide ordinary words.
+#include "real/record/configuration_files.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <fstream>
+#include <iterator>
+#include <set>
+#include <sstream>
+
+#include "env/text.h"
+#include "scenarios/text/command_secrets.h"
+#include "scenarios/text/secret_values.h"
+
+namespace wavetank::real {
+namespace {
+
+constexpr uintmax_t kLargestFileWithSecrets = 1 << 20;
+constexpr std::string_view kEndingsOfConfigurations =
+    ".cfg .cnf .conf .config .env .hocon .ini .json .properties .toml .xml .yaml .yml";
+
+using SecretFiles = std::set<std::filesystem::path>;
+
+/// "" unless it is a small text file.
+std::string small_text_file(const std::filesystem::path& file) {
+  std::error_code error;
+  // The kernel's files have the size 0, and reading one can block.
+  if (const uintmax_t size = std::filesystem::file_size(file, error); size == 0 || size > kLargestFileWithSecrets)
+    return {};
+  std::ostringstream bytes;
+  bytes << std::ifstream(file).rdbuf();
+  std::string text = scenarios::as_utf8(bytes.str());
+  if (text.find('\0') != std::string::npos) text.clear();
+  return text;
+}
+
+/// A file without an ending counts too, such as `.env` or `config`, unless it is a script.
+bool is_configuration_file(const std::filesystem::path& file, const std::string& text) {
+  const std::string ending = file.extension();
+  return !text.starts_with("#!") &&
+         (ending.empty() || is_among(ending, kEndingsOfConfigurations) || file.filename().string().starts_with(".env"));
+}
+
+bool is_shell_script(const std::filesystem::path& file, const std::string& text) {
+  return file.extension() == ".sh" || (text.starts_with("#!") && mentions(text.substr(0, text.find('\n')), "sh"));
+}
+
+void add_files_named_in(const std::string& text, const SecretFiles& folders, SecretFiles& files) {
+  std::vector<std::string> words = words_of(text, " \t\n=:;,&|<>()'\"@");
+  words.push_back(text);
+  for (const std::string& word : words)
+    for (const std::filesystem::path& folder : folders)
+      if (std::error_code ignored; std::filesystem::is_regular_file(folder / word, ignored))
+        files.insert((folder / word).lexically_normal());
+}
+
+/// Each command runs in one of these.
+SecretFiles working_folders(const scenarios::Scenario& scenario, const scenarios::Node& root) {
+  const scenarios::Node* const real = root.find("real");
+  const scenarios::Node* const given = (real != nullptr ? *real : root).find("directory");
+  const std::filesystem::path folder =
+      given != nullptr ? std::filesystem::path(given->text) : std::filesystem::path(scenario.path).parent_path();
+  SecretFiles folders{folder};
+  const auto add = [&](const scenarios::Node* program) {
+    if (program != nullptr && program->find("directory") != nullptr)
+      folders.insert(folder / program->find("directory")->text);
+  };
+  add(root.find("workers"));
+  if (const scenarios::Node* const programs = root.find("programs"))
+    for (const scenarios::Node::Entry& program : programs->entries) add(&program.value);
+  return folders;
+}
+
+void add_secrets_of_script(const std::string& text, std::vector<scenarios::Secret>& secrets) {
+  for (const std::string& line : lines_of(replaced(text, "\\\n", " "))) {
+    if (stripped(line).starts_with('#')) continue;
+    std::vector<scenarios::SecretPart> parts = scenarios::credentials_in(line);
+    const std::vector<scenarios::SecretPart> placed = scenarios::secrets_of_command({line}).front();
+    parts.insert(parts.end(), placed.begin(), placed.end());
+    for (const scenarios::SecretPart& part : parts)
+      if (const std::string value = line.substr(part.begin, part.size); !mentions_any(value, {"$", "`"}))
+        secrets.push_back({value, part.secrecy});
+  }
+}
+
+}  // namespace
+
+std::vector<scenarios::Secret> secrets_of_configuration_files(const scenarios::Scenario& scenario,
+                                                              scenarios::Node& root) {
+  const SecretFiles folders = working_folders(scenario, root);
+  SecretFiles configurations;
+  for (const scenarios::LinkedKey& key : scenario.linked_keys) configurations.insert(key.file);
+  for (const scenarios::Node::Entry& section : root.entries)
+    if (const scenarios::Node* const config = section.value.find("config"))
+      for (const std::filesystem::path& folder : folders) configurations.insert(folder / config->text);
+  SecretFiles named;
+  for (const scenarios::SecretValue& value : scenarios::possible_secret_values_in(root))
+    add_files_named_in(value.node->text, folders, named);
+  std::vector<scenarios::Secret> secrets;
+  for (const std::filesystem::path& file : SecretFiles(named)) {
+    const std::string text = small_text_file(file);
+    if (!is_shell_script(file, text)) continue;
+    add_secrets_of_script(text, secrets);
+    add_files_named_in(text, folders, named);
+  }
+  named.insert(configurations.begin(), configurations.end());
+  for (const std::filesystem::path& file : named)
+    if (const std::string text = small_text_file(file);
+        configurations.contains(file) || is_configuration_file(file, text))
+      std::ranges::move(scenarios::secrets_of_configuration(file, text), std::back_inserter(secrets));
+  return secrets;
+}
+
+}  // namespace wavetank::real

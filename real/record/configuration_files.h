@@ -1,0 +1,17 @@
+// The secrets in the configuration files of a scenario, which its programs may log.
+#pragma once
+
+#include <vector>
+
+#include "scenarios/scenario.h"
+#include "scenarios/text/document.h"
+#include "scenarios/text/setting_secrets.h"
+
+namespace wavetank::real {
+
+/// Of a job's `config`, the files of `settings_from`, and the configuration files and shell scripts that a command or
+/// an `env` names. `root` is the scenario as write_scenario() writes it. A file that cannot be read has none.
+std::vector<scenarios::Secret> secrets_of_configuration_files(const scenarios::Scenario& scenario,
+                                                              scenarios::Node& root);
+
+}  // namespace wavetank::real

@@ -1,0 +1,14 @@
+// The secrets of a command that only their place shows: `-pPASSWORD`, `-a PASSWORD`, headers and URL parameters.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "scenarios/text/credentials.h"
+
+namespace wavetank::scenarios {
+
+/// For each argument, its secrets. An argument may be a shell's command line.
+std::vector<std::vector<SecretPart>> secrets_of_command(const std::vector<std::string>& arguments);
+
+}  // namespace wavetank::scenarios

@@ -1,0 +1,78 @@
+// A service can take its key from any header or parameter, so the name decides only how widely a value is hidden.
+#include "scenarios/text/request_text.h"
+
+#include <algorithm>
+
+#include "env/text.h"
+#include "scenarios/text/real_section.h"
+
+namespace wavetank::scenarios {
+namespace {
+
+constexpr std::string_view kPublicHeaders =
+    "accept accept-charset accept-encoding accept-language cache-control content-encoding content-language "
+    "content-type expect host prefer user-agent";
+
+bool is_field_name(std::string_view name) {
+  const bool guid = name.size() == 36 && std::ranges::count(name, '-') == 4;
+  return !name.empty() && !guid && name.find_first_of("\"'{,= \t") == std::string_view::npos;
+}
+
+/// Adds what stands between the field references of `text`, from `begin` to `end`.
+void add_request_value(std::string_view text, size_t begin, size_t end, const std::string& name,
+                       std::vector<SecretPart>& parts) {
+  const std::string_view value = text.substr(begin, end - begin);
+  std::vector<FieldReference> references = field_references_in(value);
+  // Beside a field, as in `order-{id}`, the text is mostly a prefix that results have too.
+  const Secrecy secrecy = references.empty() ? (suggests_credential(name) ? Secrecy::kCredential : Secrecy::kLikely)
+                          : names_credential(name) ? Secrecy::kLikely
+                                                   : Secrecy::kSetting;
+  const bool whole = references.empty();
+  references.push_back({value.size()});
+  size_t from = 0;
+  for (const FieldReference& reference : references) {
+    const std::string_view piece = value.substr(from, reference.begin - from);
+    if ((whole ? !piece.empty() : !letters_of(piece).empty()) && !is_partly_hidden(piece))
+      parts.push_back({begin + from, piece.size(), name, secrecy});
+    from = reference.begin + reference.size;
+  }
+}
+
+}  // namespace
+
+std::vector<FieldReference> field_references_in(std::string_view text) {
+  std::vector<FieldReference> references;
+  for (size_t open = text.find('{'); open != std::string_view::npos; open = text.find('{', open + 1)) {
+    const size_t close = text.find_first_of("{}", open + 1);
+    if (close == std::string_view::npos) break;
+    const std::string_view name = text.substr(open + 1, close - open - 1);
+    if (text[close] == '}' && is_field_name(name) && !text.substr(0, open).ends_with('$'))
+      references.push_back({open, close + 1 - open, std::string(name)});
+  }
+  return references;
+}
+
+std::vector<SecretPart> secrets_of_header(std::string_view header) {
+  const size_t colon = header.find(':');
+  if (colon == std::string_view::npos || is_among(lower_case(header.substr(0, colon)), kPublicHeaders)) return {};
+  std::vector<SecretPart> parts;
+  add_request_value(header, std::min(header.find_first_not_of(' ', colon + 1), header.size()), header.size(),
+                    std::string(header.substr(0, colon)), parts);
+  return parts;
+}
+
+std::vector<SecretPart> secrets_of_query(std::string_view url) {
+  std::vector<SecretPart> parts;
+  for (size_t mark = url.find('?'); mark < url.size();) {
+    const size_t begin = mark + 1;
+    mark = std::min(url.find('&', begin), url.size());
+    const size_t equals = url.find('=', begin);
+    if (equals < mark)
+      add_request_value(url, equals + 1, mark, std::string(url.substr(begin, equals - begin)), parts);
+    else
+      add_request_value(url, begin, mark, "parameter", parts);
+  }
+  return parts;
+}
+
+}  // namespace wavetank::scenarios
