@@ -9,6 +9,7 @@
 
 #include "faults/kafka_errors.h"
 #include "faults/possible_nodes.h"
+#include "scenarios/text/secret_values.h"
 #include "scenarios/text/secrets_from.h"
 #include "scenarios/text/section_reader.h"
 
@@ -120,7 +121,9 @@ std::string wrong_with_trigger(const faults::Trigger& trigger, const Setup& setu
 }  // namespace
 
 ProblemList::ProblemList(const scenarios::Scenario& scenario)
-    : scenario_(scenario), document_(scenarios::parse_document(scenario.path, scenario.text)) {}
+    : scenario_(scenario), document_(scenarios::parse_document(scenario.path, scenario.text)) {
+  scenarios::hide_secrets_in_excerpts(document_);
+}
 
 void ProblemList::refuse(std::string_view key, std::string message, std::string hint) {
   const scenarios::Place place = scenarios::nearest_place(document_.root, key);

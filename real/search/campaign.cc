@@ -10,6 +10,7 @@
 #include "faults/rolling_deploy.h"
 #include "io/programs.h"
 #include "real/progress/exits.h"
+#include "real/record/secrets.h"
 #include "real/run/finish.h"
 #include "real/run/machines.h"
 #include "real/search/shortcuts.h"
@@ -390,10 +391,11 @@ Result<Bytes> in_campaign(const SearchContext& context, ClusterShape shape, uint
                          .seed = seed,
                          .plain_broker = setup.kafka.combined ? setup.kafka.properties : "",
                          .disk_faults = std::ranges::any_of(context.agenda.trials(), has_disk_faults, &Trial::faults)};
-  return options.platform(order, [&](const World& world) {
+  const Result<Bytes> done = options.platform(order, [&](const World& world) {
     Campaign campaign(context, made, *experiment, world);
     return work(campaign);
   });
+  return done.map_error([&](const Error& error) { return Secrets(made.scenario).hidden(error); });
 }
 
 }  // namespace
