@@ -108,13 +108,14 @@ const OptionTable& input_options() {
               "each repetition."),
        option("schema", &I::schema,
               "The .avsc file of the topic's values, so that their fields can be named and traced. With the built-in "
-              "schema registry, JSON records are sent as Avro."),
+              "schema registry, JSON records are sent as Avro. A list adds the files whose types it uses."),
        option("http", &I::http,
               "Send each record as the body of a request to this URL of a program or a service, not to a topic. "
               "`{FIELD}` in its path or query stands for a field of the record."),
        option("method", &I::method, "The method of those requests. A GET has no body.")
            .one_of({"POST", "PUT", "PATCH", "DELETE", "GET"}),
-       option("headers", &I::http_headers, "Their further headers, each as \"NAME: VALUE\"."),
+       option("headers", &I::http_headers,
+              "Their further headers, each as \"NAME: VALUE\". `{FIELD}` stands for a field of the record."),
        option("command", &I::command,
               "Run this program for each record, which it reads from its standard input. Exit code 0 acknowledges it."),
        option("timeout", &I::timeout, "How long a request or the command may take before its outcome is unknown."),
@@ -145,7 +146,9 @@ const OptionTable& output_options() {
        option("idempotency_key", &O::idempotency_key,
               "The header or field by which the receiver discards repetitions, or `none`. For HTTP calls, the default "
               "is `Idempotency-Key`."),
-       option("schema", &O::schema, "The .avsc file of the topic's values, so that Avro is compared by field."),
+       option("schema", &O::schema,
+              "The .avsc file of the topic's values, so that Avro is compared by field. A list adds the files whose "
+              "types it uses."),
        option("identity", &O::identity,
               "The fields that a result shares with its updates. The default is `kafka.key`, and also the window "
               "unless `updates` is true."),

@@ -42,8 +42,8 @@ struct InputSpec {
   std::optional<Rate> rate;
   std::string event_time = {};  ///< the field that advances in each repetition
   bool keep_timestamps = false;
-  std::string schema = {};  ///< an Avro schema's file, which is resolved like `file`
-  std::string http = {};    ///< a URL
+  std::vector<std::string> schema = {};  ///< an Avro schema's files, which are resolved like `file`
+  std::string http = {};                 ///< a URL
   std::string method = "POST";
   std::vector<std::string> http_headers = {};
   std::vector<std::string> command = {};
@@ -72,7 +72,8 @@ struct OutputSpec {
   std::vector<std::string> identity = {};
   std::vector<std::string> headers = {};
   std::string idempotency_key = {};
-  std::string schema = {};  ///< an Avro schema's file; the reader resolves it against the scenario's folder
+  std::vector<std::string> schema =
+      {};  ///< an Avro schema's files; the reader resolves them against the scenario's folder
   std::vector<std::string> command = {};  ///< prints all rows
   std::vector<std::string> env = {};
   std::string format = "auto";

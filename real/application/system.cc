@@ -126,7 +126,11 @@ class ApplicationSystem final : public System, public scenarios::SyntaxExtension
     rebase(scenarios::child_node(&own, "directory"));
     for (const char* key : {"inputs", "outputs"})
       if (Node* const topics = scenarios::child_node(&own, key))
-        for (Node::Entry& topic : topics->entries) rebase(scenarios::child_node(&topic.value, "schema"));
+        for (Node::Entry& topic : topics->entries) {
+          Node* const schema = scenarios::child_node(&topic.value, "schema");
+          rebase(schema);
+          for (size_t i = 0; schema != nullptr && i < schema->items.size(); ++i) rebase(&schema->items[i]);
+        }
     if (Node* const services = scenarios::child_node(&own, "services"))
       for (Node::Entry& service : services->entries) rebase(scenarios::child_node(&service.value, "schemas"));
     if (Node* const inputs = scenarios::child_node(&own, "inputs"))
