@@ -18,9 +18,17 @@ tl::expected<SampleAvro, scenarios::Problem> SampleAvro::read(const InputSpec& i
   return avro;
 }
 
+void SampleAvro::choose_decimal_notation(const std::vector<SavedRecord>& records) {
+  if (own_id_ == 0) return;
+  std::vector<std::string> strings;
+  for (const SavedRecord& each : records)
+    for (std::string& text : own_->decimal_strings(each.record.value.value_or(""))) strings.push_back(std::move(text));
+  notation_ = verify::notation_of_decimals(strings);
+}
+
 Result<void> SampleAvro::encode(std::string& value) const {
   if (own_id_ == 0 || has_control_bytes(value)) return {};
-  return own_->encode(value).map([&](const std::string& datum) {
+  return own_->encode(value, notation_).map([&](const std::string& datum) {
     value = '\0';
     for (const int shift : {24, 16, 8, 0}) value += static_cast<char>(own_id_ >> shift);
     value += datum;

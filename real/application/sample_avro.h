@@ -15,6 +15,8 @@ class SampleAvro {
  public:
   static tl::expected<SampleAvro, scenarios::Problem> read(const InputSpec& input);
 
+  /// Finds out how the file writes decimals, which a single value may not show. Precedes encode().
+  void choose_decimal_notation(const std::vector<SavedRecord>& records);
   /// With the built-in registry and a `schema`, turns a JSON value into Avro, as a registry's serializer does.
   Result<void> encode(std::string& value) const;
   /// As JSON; nothing unless `value` is Avro of a known schema.
@@ -29,6 +31,7 @@ class SampleAvro {
   SchemaRegistry registry_;
   std::shared_ptr<verify::AvroSchema> own_;
   uint32_t own_id_ = 0;  // not 0: JSON is encoded
+  verify::DecimalNotation notation_ = verify::DecimalNotation::kNumber;
   std::map<uint32_t, std::shared_ptr<verify::AvroSchema>> by_id_;
   std::string json_;  // of the latest open()
 };

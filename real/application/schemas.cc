@@ -1,21 +1,20 @@
 // The reader is that of `wavetank verify --avro-schema`.
 #include "real/application/schemas.h"
 
+#include "real/application/avro_files.h"
 #include "real/application/sample_file.h"
-#include "verify/sources/avro_decoder.h"
 
 namespace wavetank::real {
 
 tl::expected<std::vector<TopicSchema>, scenarios::Problem> read_schemas(const ApplicationSpec& spec) {
-  std::vector<std::pair<std::string, std::string>> files;
-  for_each_schema(spec, [&](const std::string& topic, const std::string& path) { files.emplace_back(topic, path); });
+  std::vector<std::pair<std::string, std::vector<std::string>>> topics;
+  for (const InputSpec& input : spec.inputs) topics.emplace_back(input.name, input.schema);
+  for (const OutputSpec& output : spec.outputs) topics.emplace_back(output.name, output.schema);
   std::vector<TopicSchema> schemas;
-  for (const auto& [topic, path] : files) {
-    if (topic.empty()) continue;
-    Result<std::string> text = verify::read_schema_file("the schema of " + topic, path);
-    if (!text) return tl::unexpected(scenarios::Problem{.file = path, .message = text.error().message});
-    if (const auto parsed = verify::AvroSchema::parse({*text}); !parsed)
-      return tl::unexpected(scenarios::Problem{.file = path, .message = parsed.error().message});
+  for (const auto& [topic, paths] : topics) {
+    if (paths.empty()) continue;
+    tl::expected<std::string, scenarios::Problem> text = read_avro_files("the schema of " + topic, paths);
+    if (!text) return tl::unexpected(text.error());
     schemas.push_back({topic, std::move(*text)});
   }
   return schemas;
@@ -26,7 +25,7 @@ tl::expected<SchemaRegistry, scenarios::Problem> read_registry(const std::string
   if (path.empty()) return registry;
   const auto text = read_sample_text({.file = path});
   if (!text) return tl::unexpected(text.error());
-  if (const Result<void> loaded = registry.load(*text); !loaded)
+  if (const Result<void> loaded = registry.load(text->bytes); !loaded)
     return sample_problem(
         {.file = path}, 0, "this is no list of a registry's schemas: " + loaded.error().message,
         "save the response to `GET /schemas`; each entry has `subject`, `version`, `id` and `schema`");

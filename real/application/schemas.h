@@ -10,14 +10,14 @@
 
 namespace wavetank::real {
 
-/// Calls `visit` with the topic and the path of each; a registry's `schemas` have the topic "". `spec` is an
+/// Calls `visit` with the topic and the path of each file; a registry's `schemas` have the topic "". `spec` is an
 /// ApplicationSpec.
 template <class Spec, class Visit>
 void for_each_schema(Spec& spec, const Visit& visit) {
   for (auto& input : spec.inputs)
-    if (!input.schema.empty()) visit(input.name, input.schema);
+    for (auto& path : input.schema) visit(input.name, path);
   for (auto& output : spec.outputs)
-    if (!output.schema.empty()) visit(output.name, output.schema);
+    for (auto& path : output.schema) visit(output.name, path);
   for (auto& service : spec.services)
     if (!service.schemas.empty()) visit("", service.schemas);
 }

@@ -5,6 +5,7 @@
 #include <fmt/ranges.h>
 
 #include "verify/sources/descriptor.h"
+#include "verify/sources/json_comments.h"
 #include "verify/sources/json_tree.h"
 #include "verify/sources/schema_registry.h"
 #include "verify/sources/value_fields.h"
@@ -28,12 +29,16 @@ Result<std::string> read_schema_file(std::string_view option, const std::string&
   if (const std::string encoding(event_files::wide_encoding_of(text.value_or(""))); !encoding.empty())
     text = event_files::to_utf8(*text, encoding);
   if (!text) return text;
-  const std::string_view json = event_files::strip(*text);
+  // What precedes the schema stays, so that the line of a mistake is right.
+  std::string json = without_json_comments(*text);
+  while (json.starts_with(event_files::kByteOrderMark)) json.erase(0, event_files::kByteOrderMark.size());
+  const std::string_view inner = event_files::strip(json);
+  json.resize(inner.empty() ? 0 : static_cast<size_t>(inner.data() - json.data()) + inner.size());
   JsonTree tree;
   const JsonNode* const root = tree.parse(json);
   const bool response =
       root != nullptr && (*root)["type"].kind == JsonNode::Kind::kNull && !(*root)["schema"].text.empty();
-  return std::string(response ? (*root)["schema"].text : json);
+  return response ? std::string((*root)["schema"].text) : json;
 }
 
 AvroDecoder::AvroDecoder(std::string schema_file, const KafkaOptions& options, const Control& control)

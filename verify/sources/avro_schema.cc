@@ -6,7 +6,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 #include <cmath>
 #include <deque>
 #include <map>
@@ -16,18 +15,11 @@
 #include "env/limits.h"
 #include "oracle/events/columns.h"
 #include "oracle/events/text.h"
-#include "verify/sources/json_tree.h"
+#include "verify/sources/avro_type.h"
+#include "verify/sources/avro_writer.h"
 
 namespace wavetank::verify {
 namespace {
-
-struct AvroType {
-  avro_schema_t schema = nullptr;
-  std::vector<const AvroType*> parts;  ///< the fields, the branches, or the type of the items
-  std::vector<std::string> labels;     ///< the JSON before each field, or before a branch that keeps its wrapper
-  int scale = -1;                      ///< of a decimal
-  const JsonNode* json = nullptr;      ///< its definition
-};
 
 /// Walks over one datum without allocating.
 class AvroBounds {
@@ -121,28 +113,10 @@ class AvroBounds {
   uint64_t values_ = 0;
 };
 
-/// `bytes` is the unscaled number in two's complement, with the most significant byte first.
-void append_decimal(std::string_view bytes, size_t scale, std::string& json) {
-  const bool negative = !bytes.empty() && (bytes.front() & 0x80) != 0;
-  std::string digits;  // the least significant first
-  const auto multiply_and_add = [&](unsigned factor, unsigned carry) {
-    for (size_t i = 0; i < digits.size() || carry > 0; ++i, carry /= 10) {
-      if (i == digits.size()) digits += '0';
-      carry += static_cast<unsigned>(digits[i] - '0') * factor;
-      digits[i] = static_cast<char>('0' + carry % 10);
-    }
-  };
-  for (const char byte : bytes) multiply_and_add(256, static_cast<unsigned char>(negative ? ~byte : byte));
-  if (negative) multiply_and_add(1, 1);
-  digits.resize(std::max(digits.size(), scale + 1), '0');
-  if (scale > 0) digits.insert(scale, 1, '.');
-  json.append(negative ? "-" : "").append(digits.rbegin(), digits.rend());
-}
-
 void append_bytes(const AvroType& type, std::string_view bytes, std::string& json) {
   constexpr size_t kLongestDecimal = 512;
   if (type.scale >= 0 && bytes.size() <= kLongestDecimal)
-    return append_decimal(bytes, static_cast<size_t>(type.scale), json);
+    return append_avro_decimal(bytes, static_cast<size_t>(type.scale), json);
   json += '"';
   for (const char byte : bytes) fmt::format_to(std::back_inserter(json), "\\u{:04x}", static_cast<unsigned char>(byte));
   json += '"';
@@ -229,131 +203,6 @@ void append_datum(const AvroType& type, avro_value_t& value, std::string& json) 
   }
 }
 
-/// The library cannot read a datum from JSON.
-class AvroWriter {
- public:
-  std::string bytes;
-  std::string path;  ///< after a failure, of the field that does not fit, with a dot before each name
-
-  bool write(const AvroType& type, const JsonNode& value) {
-    const bool text = value.kind == JsonNode::Kind::kString;
-    switch (avro_typeof(type.schema)) {
-      case AVRO_NULL:
-        return value.kind == JsonNode::Kind::kNull;
-      case AVRO_BOOLEAN:
-        return !text && (value.text == "true" || value.text == "false") &&
-               write_raw(std::string(1, value.text == "true" ? 1 : 0));
-      case AVRO_INT32:
-        return !text && write_number<int32_t>(value.text);
-      case AVRO_INT64:
-        return !text && write_number<int64_t>(value.text);
-      case AVRO_FLOAT:
-        return !text && write_number<float>(value.text);
-      case AVRO_DOUBLE:
-        return !text && write_number<double>(value.text);
-      case AVRO_STRING:
-        return text && write_sized(value.text);
-      case AVRO_ENUM: {
-        const int index = avro_schema_enum_get_by_name(type.schema, std::string(value.text).c_str());
-        return text && index >= 0 && write_long(index);
-      }
-      case AVRO_UNION:
-        return write_branch(type, value);
-      case AVRO_RECORD:
-        return value.kind == JsonNode::Kind::kObject && write_fields(type, value);
-      case AVRO_ARRAY:
-      case AVRO_MAP:
-        return write_items(type, value);
-      default:
-        return write_binary(type, value);
-    }
-  }
-
- private:
-  template <class Number>
-  static bool parse(std::string_view text, Number& number) {
-    const auto parsed = std::from_chars(text.data(), text.data() + text.size(), number);
-    return parsed.ec == std::errc() && parsed.ptr == text.data() + text.size();
-  }
-  bool write_raw(std::string_view raw) {
-    bytes += raw;
-    return true;
-  }
-  bool write_long(int64_t number) { return write_raw(encode_avro_long(number)); }
-  bool write_sized(std::string_view raw) { return write_long(std::ssize(raw)) && write_raw(raw); }
-
-  template <class Number>
-  bool write_number(std::string_view text) {
-    Number number = 0;
-    return parse(text, number) &&
-           (std::is_integral_v<Number> ? write_long(static_cast<int64_t>(number))
-                                       : write_raw({reinterpret_cast<const char*>(&number), sizeof number}));
-  }
-
-  /// A decimal is a number of up to 18 digits. Other bytes are a string of the characters up to U+00FF.
-  bool write_binary(const AvroType& type, const JsonNode& value) {
-    const int64_t size = is_avro_fixed(type.schema) ? avro_schema_fixed_size(type.schema) : 8;
-    std::string raw(value.text);
-    if (type.scale >= 0 && raw.find_first_not_of("-.0123456789") == std::string::npos && !raw.empty()) {
-      const size_t point = std::min(raw.find('.'), raw.size());
-      const size_t length = point + static_cast<size_t>(type.scale);
-      int64_t number = 0;
-      if (raw.erase(point, 1).size() > length || !parse(raw.append(length - raw.size(), '0'), number)) return false;
-      const bool negative = number < 0;
-      for (raw.clear(); std::ssize(raw) < size; number >>= 8) raw.insert(0, 1, static_cast<char>(number));
-      if (number != (negative ? -1 : 0) || ((raw[0] & 0x80) != 0) != negative) return false;
-    } else {
-      if (value.kind != JsonNode::Kind::kString || std::ranges::any_of(raw, [](uint8_t byte) { return byte > 0xC3; }))
-        return false;
-      for (size_t i = 0; i < raw.size(); ++i)
-        if ((raw[i] & 0x80) != 0) raw.replace(i, 2, 1, static_cast<char>((raw[i] & 3) << 6 | (raw[i + 1] & 0x3F)));
-    }
-    return is_avro_fixed(type.schema) ? std::ssize(raw) == size && write_raw(raw) : write_sized(raw);
-  }
-
-  bool write_items(const AvroType& type, const JsonNode& value) {
-    const bool map = is_avro_map(type.schema);
-    for (const JsonNode& item : value)
-      if (!write_long(1) || (map && !write_sized(item.name)) || !write(*type.parts.front(), item)) return false;
-    return value.kind == (map ? JsonNode::Kind::kObject : JsonNode::Kind::kArray) && write_long(0);
-  }
-
-  bool write_branch(const AvroType& type, const JsonNode& value) {
-    const size_t before = bytes.size();
-    for (const JsonNode* own : {value.only_member(), &value})
-      for (size_t i = 0; own != nullptr && i < type.parts.size(); ++i) {
-        if (own != &value && own->name.substr(own->name.rfind('.') + 1) != avro_schema_type_name(type.parts[i]->schema))
-          continue;
-        if (write_long(static_cast<int64_t>(i)) && write(*type.parts[i], *own)) return true;
-        bytes.resize(before);
-        path.clear();
-      }
-    return false;
-  }
-
-  bool write_fields(const AvroType& type, const JsonNode& value) {
-    const auto fail = [&](std::string_view name) {
-      path = fmt::format(".{}{}", name, path);
-      return false;
-    };
-    for (const JsonNode& member : value)
-      if (avro_schema_record_field_get_index(type.schema, std::string(member.name).c_str()) < 0)
-        return fail(member.name);
-    auto part = type.parts.begin();
-    for (const JsonNode& field : (*type.json)["fields"]) {
-      const JsonNode& given = value[field["name"].text];
-      // A default can contain its own record.
-      const bool written =
-          ++depth_ <= limits::kNesting && write(**part++, given.name.empty() ? field["default"] : given);
-      --depth_;
-      if (!written) return fail(field["name"].text);
-    }
-    return true;
-  }
-
-  uint64_t depth_ = 0;
-};
-
 class LibrarySchema final : public AvroSchema {
  public:
   LibrarySchema() = default;
@@ -407,14 +256,18 @@ class LibrarySchema final : public AvroSchema {
     return AvroBounds(bytes).find(*root_, path);
   }
 
-  Result<std::string> encode(std::string_view json) const override {
+  Result<std::string> encode(std::string_view json, DecimalNotation notation) const override {
     JsonTree tree;
     const JsonNode* const value = tree.parse(json);
-    AvroWriter writer;
-    if (value != nullptr && writer.write(*root_, *value)) return std::move(writer.bytes);
-    if (writer.path.empty()) return event_files::invalid("it is no JSON value of the schema's type");
-    return event_files::invalid(
-        fmt::format("the field '{}' is missing, unknown or of another type", escape::excerpt(writer.path.substr(1))));
+    if (value == nullptr) return event_files::invalid("it is no JSON object or array");
+    return write_avro_datum(*root_, *value, notation);
+  }
+
+  std::vector<std::string> decimal_strings(std::string_view json) const override {
+    if (std::ranges::none_of(types_, [](const AvroType& type) { return type.scale >= 0; })) return {};
+    JsonTree tree;
+    const JsonNode* const value = tree.parse(json);
+    return value != nullptr ? decimal_strings_in(*root_, *value) : std::vector<std::string>();
   }
 
  private:

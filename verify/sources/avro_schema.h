@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "verify/sources/avro_decimal.h"
 #include "wavetank/result.h"
 
 namespace wavetank::verify {
@@ -34,7 +35,10 @@ class AvroSchema {
   /// a datum that decode() accepts.
   virtual std::optional<AvroField> find(std::string_view bytes, std::string_view path) const = 0;
   /// The reverse of decode(), for an object or an array. A union may have its wrapper, and a missing field its default.
-  virtual Result<std::string> encode(std::string_view json) const = 0;
+  virtual Result<std::string> encode(std::string_view json,
+                                     DecimalNotation notation = DecimalNotation::kNumber) const = 0;
+  /// The strings that stand for decimals in `json`, from which notation_of_decimals() finds the notation.
+  virtual std::vector<std::string> decimal_strings(std::string_view json) const = 0;
 };
 
 }  // namespace wavetank::verify

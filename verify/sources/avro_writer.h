@@ -1,0 +1,17 @@
+// Encodes JSON as an Avro datum, which Apache's C library cannot do.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "verify/sources/avro_decimal.h"
+#include "verify/sources/avro_type.h"
+
+namespace wavetank::verify {
+
+/// An error names the field that does not fit, and why.
+Result<std::string> write_avro_datum(const AvroType& type, const JsonNode& value, DecimalNotation notation);
+/// The strings that stand for decimals in `value`, up to the first field that does not fit.
+std::vector<std::string> decimal_strings_in(const AvroType& type, const JsonNode& value);
+
+}  // namespace wavetank::verify
