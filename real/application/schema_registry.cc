@@ -8,8 +8,10 @@
 #include <sstream>
 
 #include "env/limits.h"
+#include "env/text.h"
 #include "oracle/events/columns.h"
 #include "real/application/avro_compatibility.h"
+#include "real/application/schema_validity.h"
 #include "real/kafka/wire.h"
 #include "verify/sources/url.h"
 #include "wavetank/hash.h"
@@ -64,6 +66,33 @@ std::string canonical_schema(const RegistryJson& entry) {
   if (schema.value("schemaType", "") != "PROTOBUF") schema["schema"] = parse_registry_json(schema["schema"]);
   if (!schema.contains("schemaType")) canonicalize_avro(schema["schema"], "");
   return schema.dump();
+}
+
+/// `avro` has an Avro schema after those that it refers to.
+void check_new_schema(const RegistryJson& schema, const RegistryJson& avro) {
+  const std::string type = schema.value("schemaType", "AVRO");
+  const std::string text = schema.at("schema");
+  if (type == "AVRO") return check_avro_schema(avro);
+  if (type == "PROTOBUF") return check_protobuf_schema(text);
+  if (type != "JSON") throw std::invalid_argument("the schemaType must be AVRO, JSON or PROTOBUF");
+  if (const RegistryJson json = parse_registry_json(text); !json.is_object() && !json.is_boolean())
+    throw std::invalid_argument("a JSON schema is an object");
+}
+
+/// Decoded; "" if the target has no such parameter.
+std::string request_parameter(const std::string& request, const std::string& name) {
+  for (const std::string& pair : words_of(request.substr(std::min(request.find('?'), request.size())), "?&"))
+    if (pair.starts_with(name + "=")) return verify::percent_decoded(replaced(pair.substr(name.size() + 1), "+", " "));
+  return {};
+}
+
+/// `:*:` stands for all contexts, and `:.:` for the default one, which is the only one here.
+RegistryJson subjects_with_prefix(const RegistryJson& subjects, std::string prefix) {
+  if (prefix.starts_with(":*:") || prefix.starts_with(":.:")) prefix.erase(0, 3);
+  RegistryJson chosen = RegistryJson::array();
+  for (const RegistryJson& subject : subjects)
+    if (subject.get<std::string>().starts_with(prefix)) chosen.push_back(subject);
+  return chosen;
 }
 
 uint32_t number_in_path(const std::string& segment) {
@@ -150,12 +179,12 @@ RegistryJson SchemaRegistry::with_references(const RegistryJson& schema) const {
 }
 
 /// Why the subject's level forbids the schema after version `only`, or for 0 as its next version; "" if it does not.
-/// Nothing if that takes the rules of Protobuf or JSON Schema. Throws if an Avro schema is malformed.
+/// Nothing if that takes the rules of Protobuf or JSON Schema. Throws if the schema is not valid.
 std::optional<std::string> SchemaRegistry::conflict(const std::string& subject, const RegistryJson& schema,
                                                     uint32_t only) const {
   const std::string& level = levels_.at(levels_.contains(subject) ? subject : "");
   const RegistryJson own = with_references(schema);
-  if (!own.empty()) avro_incompatibility(own, own);
+  check_new_schema(schema, own);
   if (level == "NONE" || !subjects_.contains(subject)) return "";
   if (only == 0 && !level.ends_with("_TRANSITIVE")) only = subjects_.at(subject).rbegin()->first;
   for (const auto& [version, id] : subjects_.at(subject)) {
@@ -278,7 +307,7 @@ std::optional<HttpSession::Reply> SchemaRegistry::answer(const std::string& requ
   Path path;
   for (std::string segment; std::getline(words, segment, '/');)
     if (!segment.empty()) path.push_back(verify::percent_decoded(segment));
-  if (request.find("defaultToGlobal=true") != std::string::npos && path.size() == 2 && !levels_.contains(path[1]))
+  if (request_parameter(request, "defaultToGlobal") == "true" && path.size() == 2 && !levels_.contains(path[1]))
     path.pop_back();
   RegistryJson reply;
   try {
@@ -286,8 +315,10 @@ std::optional<HttpSession::Reply> SchemaRegistry::answer(const std::string& requ
   } catch (const std::exception& error) {
     reply = registry_error(42201, fmt::format("Invalid schema: {}", error.what()));
   }
+  if (path == Path{"subjects"} && reply.is_array())
+    reply = subjects_with_prefix(reply, request_parameter(request, "subjectPrefix"));
   // Only a Protobuf compiler can turn a .proto text into the descriptor that some clients ask for.
-  const bool compiled = request.find("format=serialized") != std::string::npos && reply.contains("schemaType") &&
+  const bool compiled = request_parameter(request, "format") == "serialized" && reply.contains("schemaType") &&
                         reply["schemaType"] == "PROTOBUF" && reply.value("schema", "").find(' ') != std::string::npos;
   if (reply.is_null() || compiled) return std::nullopt;
   if (reply.is_string()) return HttpSession::Reply{200, reply.get<std::string>()};
