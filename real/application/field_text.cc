@@ -10,6 +10,7 @@
 
 #include "oracle/events/csv_records.h"
 #include "oracle/events/json_text.h"
+#include "real/application/fields.h"
 #include "real/application/schema_registry.h"
 #include "verify/sources/avro_schema.h"
 
@@ -111,6 +112,31 @@ std::optional<FieldPlace> find_cell(std::string_view record, char separator, siz
     place.escape = cell.escape;
   }
   return place;
+}
+
+bool has_empty_json_field(std::string_view record, std::string_view path) {
+  bool empty = false;
+  visit_json_scalars(json_of_record(record), [&](const std::string& own, std::string_view token) {
+    empty |= token == "null" ? is_within(path, own) : token == "\"\"" && own == path;
+  });
+  return empty;
+}
+
+bool has_empty_cell(std::string_view record, char separator, size_t column) {
+  event_files::CsvRow row;
+  event_files::split_row(record, true, separator, row);
+  return column < row.cells.size() && row.cells[column].text.empty();
+}
+
+bool is_value_and_no_name(const std::string& cell, const std::string& below) {
+  const auto is_numbered = [](const std::string& text) {
+    const auto hyphen_and_digit = [](char first, char second) {
+      return first == '-' && second >= '0' && second <= '9';
+    };
+    return std::ranges::adjacent_find(text, hyphen_and_digit) != text.end();
+  };
+  // The column `2024-05` of a pivot table has numbers below it.
+  return number_in(cell) || (is_numbered(cell) && is_numbered(below) && !number_in(below));
 }
 
 FieldPlace id_in_key(std::string_view key) {

@@ -28,6 +28,12 @@ std::string_view json_of_record(std::string_view record);
 std::optional<FieldPlace> find_json_field(std::string_view record, std::string_view path);
 /// `column` counts from 0. Nothing if the cell is missing or empty.
 std::optional<FieldPlace> find_cell(std::string_view record, char separator, size_t column);
+/// Whether the path has null or an empty string, or leads through a null.
+bool has_empty_json_field(std::string_view record, std::string_view path);
+/// Whether the row has this cell, and nothing in it.
+bool has_empty_cell(std::string_view record, char separator, size_t column);
+/// Whether the first cell of a column is a number, or an id or a date like the cell `below` it.
+bool is_value_and_no_name(const std::string& cell, const std::string& below);
 /// The part of a Kafka key that identifies it: the last value of a key in JSON, or else the whole key.
 FieldPlace id_in_key(std::string_view key);
 

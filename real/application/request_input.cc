@@ -10,6 +10,7 @@
 #include "env/text.h"
 #include "real/application/fields.h"
 #include "real/world/abandon.h"
+#include "scenarios/text/request_text.h"
 
 namespace wavetank::real {
 namespace {
@@ -41,16 +42,27 @@ std::string role_serving(const ApplicationSpec& spec, const Alias& address) {
   return {};
 }
 
-/// Replaces each `{FIELD}`.
-std::string target_for(std::string target, const std::string& value) {
-  for (size_t open = 0, close = 0; (close = target.find('}', open = target.find('{'))) != std::string::npos;) {
-    const Fields fields = split_value(value);
-    const std::string name = target.substr(open + 1, close - open - 1);
-    if (!fields.contains(name))
-      abandon(fmt::format("`http` needs the field '{}', which the record {} lacks", name, escape::excerpt(value, 200)));
-    target.replace(open, close + 1 - open, percent_encoded(fields.at(name).text));
+/// A line break in a field must not end its header.
+std::string without_control_bytes(const std::string& text) {
+  std::string plain;
+  for (const char c : text)
+    plain += static_cast<uint8_t>(c) < ' ' || c == '\x7f' ? percent_encoded({&c, 1}) : std::string(1, c);
+  return plain;
+}
+
+std::string in_url(const std::string& text) { return percent_encoded(text); }
+
+/// Replaces each `{FIELD}` by the record's value, as `spelled` writes it.
+std::string with_record_fields(std::string text, const std::string& value, std::string (*spelled)(const std::string&)) {
+  const std::vector<scenarios::FieldReference> references = scenarios::field_references_in(text);
+  const Fields fields = references.empty() ? Fields() : split_value(value);
+  for (auto each = references.rbegin(); each != references.rend(); ++each) {
+    if (!fields.contains(each->name))
+      abandon(fmt::format("a request needs the field '{}', which the record {} lacks", each->name,
+                          escape::excerpt(value, 200)));
+    text.replace(each->begin, each->size, spelled(fields.at(each->name).text));
   }
-  return target;
+  return text;
 }
 
 bool sets_http_header(const InputSpec& input, const std::string& name) {
@@ -61,11 +73,12 @@ bool sets_http_header(const InputSpec& input, const std::string& name) {
 std::string http_request_for(const InputSpec& input, const std::string& value) {
   const InputUrl url = parse_input_url(input.http);
   const std::string body = input.method == "GET" ? "" : value;
-  std::string text = fmt::format("{} {} HTTP/1.1\r\n", input.method, target_for(url.target, value));
+  std::string text = fmt::format("{} {} HTTP/1.1\r\n", input.method, with_record_fields(url.target, value, in_url));
   if (!sets_http_header(input, "Host")) text += fmt::format("Host: {}:{}\r\n", url.address.host, url.address.port);
   if (!sets_http_header(input, "Content-Type") && !body.empty())
     text += fmt::format("Content-Type: {}\r\n", body[0] == '{' || body[0] == '[' ? "application/json" : "text/plain");
-  for (const std::string& header : input.http_headers) text += header + "\r\n";
+  for (const std::string& header : input.http_headers)
+    text += with_record_fields(header, value, without_control_bytes) + "\r\n";
   return fmt::format("{}Content-Length: {}\r\nConnection: close\r\n\r\n{}", text, body.size(), body);
 }
 
@@ -104,6 +117,20 @@ std::vector<SpecMistake> request_mistakes(const ApplicationSpec& spec, const Inp
       refuse(role_serving(spec, own) == role, "http",
              fmt::format("the input {} uses another port of {}, which can have only one", other.name, role));
   return all;
+}
+
+Result<void> check_request_fields(const InputSpec& input, const std::string& value) {
+  std::optional<Fields> fields;
+  for (size_t i = 0; i <= input.http_headers.size(); ++i)
+    for (const auto& reference : scenarios::field_references_in(i == 0 ? input.http : input.http_headers[i - 1])) {
+      if (!fields) fields = split_value(value);
+      if (!fields->contains(reference.name))
+        return tl::unexpected(
+            Error{ErrorCode::kInvalid,
+                  fmt::format("{}: the record has no field '{}'", i == 0 ? "http" : "headers", reference.name),
+                  "its fields are " + fields_text(*fields)});
+    }
+  return {};
 }
 
 void add_request_inputs(const ApplicationSpec& spec, Setup& setup) {

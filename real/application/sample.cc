@@ -2,6 +2,7 @@
 #include "real/application/sample.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <map>
@@ -9,6 +10,7 @@
 #include "env/escape.h"
 #include "real/application/registry_service.h"
 #include "real/application/sample_avro.h"
+#include "real/application/sample_doubts.h"
 #include "real/application/sample_fields.h"
 #include "real/application/schemas.h"
 #include "real/application/unique_ids.h"
@@ -230,21 +232,22 @@ void Sample::describe(scenarios::InputCheck& check) const {
   const auto remark = [&](std::string message, std::string hint) {
     return sample_problem(input, 0, std::move(message), std::move(hint)).value();
   };
-  check.notes.push_back(remark(
-      fmt::format("{} record{}, read as {}; {} will be sent to {}", sample.records.size(),
-                  sample.records.size() == 1 ? "" : "s", describe_sample_format(sample.format), size(), input.name),
-      "the first: " + shown_input_record(at(0), input)));
-  if (sample.format != sample.detected)
-    check.warnings.push_back(remark(
-        fmt::format("warning: the file looks like {}, but each line is sent as one record",
-                    describe_sample_format(sample.detected)),
-        fmt::format("give the input {} `format: {}`, or confirm with `format: lines`", input.name, sample.detected)));
-  const int32_t first = sample.records.front().record.partition;
-  if (input.partitions == 0 && first >= 0 &&
-      std::ranges::all_of(sample.records, [&](const OriginalRecord& each) { return each.record.partition == first; }))
-    check.warnings.push_back(remark(
-        fmt::format("warning: all records are from partition {}, so further workers may get no input", first),
-        "dump every partition, as `kcat -o -125 -e` does, or set `partitions` to distribute the records by key"));
+  const std::string header =
+      sample.header.empty() ? "" : " (" + escape::excerpt(fmt::to_string(fmt::join(sample.header, ", ")), 200) + ")";
+  check.notes.push_back(
+      remark(fmt::format("{}{} record{}, read as {}{}; {} will be sent to {}", sample.partial ? "the first " : "",
+                         sample.records.size(), sample.records.size() == 1 ? "" : "s",
+                         describe_sample_format(sample.format), header, size(), input.name),
+             "the first: " + shown_input_record(at(0), input)));
+  const auto lacks_key = [](const OriginalRecord& each) { return each.record.value && !each.record.key; };
+  if (const auto first = std::ranges::find_if(sample.records, lacks_key);
+      first != sample.records.end() && !input.key.empty())
+    check.notes.push_back(
+        sample_problem(input, first->line,
+                       fmt::format("key: '{}' is null or empty in {} of {} records, which are sent without a key",
+                                   input.key, std::ranges::count_if(sample.records, lacks_key), sample.records.size()))
+            .value());
+  for (scenarios::Problem& doubt : doubts_about(sample)) check.warnings.push_back(std::move(doubt));
   for (const OriginalRecord& each : sample.records) {
     const FieldPlace* const id = changing_id(each);
     const std::string last = id != nullptr ? repetition_->ids.value(id->text, sample.rounds()) : "";
@@ -281,9 +284,14 @@ scenarios::InputCheck check_samples(const ApplicationSpec& spec) {
 }
 
 void record_sample_formats(ApplicationSpec& spec) {
-  for (InputSpec& input : spec.inputs)
-    if (const auto text = read_sample_text(input); text && input.format == "auto")
-      input.format = detect_sample_format(input, *text);
+  for (InputSpec& input : spec.inputs) {
+    const auto text = read_sample_text(input, kSmallSampleBytes);
+    if (!text || input.format != "auto") continue;
+    const std::string detected = detect_sample_format(input, text->bytes);
+    // `format: lines` would confirm lines that are in doubt, which only the user can do.
+    const auto is_in_doubt = [](const OriginalSample& sample) { return !doubts_about(sample).empty(); };
+    if (detected != "lines" || !read_original_sample(input).map(is_in_doubt).value_or(false)) input.format = detected;
+  }
 }
 
 Duration duration_of(const std::vector<Sample>& samples) {

@@ -16,7 +16,7 @@ inline constexpr uint32_t kDefaultPartitions = 4;
 struct OriginalSample;
 struct SampleRepetition;
 
-/// The input of one topic. Its memory depends on the size of the file, not on the number of repetitions.
+/// The input of one topic. Its memory depends on the records that are read, not on the number of repetitions.
 class Sample {
  public:
   Sample(std::shared_ptr<const OriginalSample> original, std::shared_ptr<const SampleRepetition> repetition);
@@ -44,7 +44,8 @@ tl::expected<Sample, scenarios::Problem> read_sample(const InputSpec& input);
 Result<std::vector<Sample>> read_input(const ApplicationSpec& spec);
 /// The problems of all inputs, or else their descriptions.
 scenarios::InputCheck check_samples(const ApplicationSpec& spec);
-/// For a new scenario: gives each input without a `format` the one that its file has.
+/// For a new scenario: gives each input without a `format` the one that its file has, except for lines
+/// that get a warning.
 void record_sample_formats(ApplicationSpec& spec);
 Duration duration_of(const std::vector<Sample>& samples);
 

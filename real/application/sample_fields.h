@@ -24,7 +24,10 @@ struct OriginalSample {
   InputSpec input;
   std::string format;    ///< in which the file was read
   std::string detected;  ///< that it seems to have; equal to `format` if the input states one
-  std::vector<OriginalRecord> records;
+  std::vector<OriginalRecord> records = {};
+  bool partial = false;  ///< the file is large, and only the records that are sent were read
+  std::vector<std::string> header = {};
+  char separator = ',';
 
   uint64_t sent_records() const { return input.records != 0 ? input.records : records.size(); }
   /// How often the file begins again.

@@ -11,6 +11,8 @@
 #include "oracle/events/columns.h"
 #include "oracle/events/csv_records.h"
 #include "oracle/events/json_text.h"
+#include "real/application/json_records.h"
+#include "verify/sources/json_comments.h"
 #include "verify/sources/json_splitter.h"
 #include "verify/sources/messages.h"
 
@@ -21,16 +23,30 @@ using SavedRecords = tl::expected<std::vector<SavedRecord>, scenarios::Problem>;
 
 constexpr const char* kSendLinesHint = "to send each line as it is, set `format: lines` or pass --input-format lines";
 
-Result<std::string> whole_stream(event_files::StreamPointer stream) {
+Result<SampleText> read_text_stream(event_files::StreamPointer stream, size_t enough) {
   event_files::Buffer buffer(std::move(stream));
-  std::string text;
-  for (; !buffer.complete(); buffer.consume(buffer.data().size())) {
+  SampleText text;
+  for (; !buffer.complete() && text.bytes.size() <= enough; buffer.consume(buffer.data().size())) {
     if (const Result<void> filled = buffer.fill(); !filled) return tl::unexpected(filled.error());
-    if (text.size() + buffer.data().size() > limits::kEventPipeBytes)
-      return event_files::invalid("the file is larger than 1 GiB, which is the limit");
-    text += buffer.data();
+    if (text.bytes.size() + buffer.data().size() > limits::kEventPipeBytes)
+      return event_files::invalid("the file is larger than 1 GiB, which is the limit",
+                                  "set `records`, so that only its beginning is read");
+    text.bytes += buffer.data();
   }
+  text.partial = !buffer.complete();
+  // Detecting the format needs whole lines.
+  if (const size_t end = text.bytes.rfind('\n'); text.partial && end != std::string::npos && end > enough / 2)
+    text.bytes.resize(end + 1);
   return text;
+}
+
+/// Text that was copied from a chat or a wiki may still have the fences of its code block. The lines keep their
+/// numbers.
+void remove_code_fences(std::string& text) {
+  const size_t last = text.rfind("```");
+  if (!text.starts_with("```") || last == 0 || text.find_first_not_of("`\r\n", last) != std::string::npos) return;
+  text.resize(last);
+  text.erase(0, text.find_first_of("\r\n"));
 }
 
 event_files::Text buffered_text(std::string_view text, event_files::ReaderOptions options = {}) {
@@ -73,10 +89,9 @@ std::string without_status_lines(std::string_view text) {
   return blanked;
 }
 
-std::vector<SavedRecord> records_of_lines(const std::vector<SampleLine>& lines) {
-  std::vector<SavedRecord> records;
-  records.reserve(lines.size());
-  for (const SampleLine& line : lines) records.push_back({{.value = std::string(line.text)}, line.number});
+std::vector<SavedRecord> records_of_lines(const std::vector<SampleLine>& lines, size_t most) {
+  std::vector<SavedRecord> records(std::min(lines.size(), most));
+  for (size_t i = 0; i < records.size(); ++i) records[i] = {{.value = std::string(lines[i].text)}, lines[i].number};
   return records;
 }
 
@@ -86,38 +101,20 @@ bool is_json_document(std::string_view text) {
   if (lines.empty()) return false;
   const std::string_view first = event_files::strip(lines.front().text);
   if (lines.size() > 1 && first.starts_with('[') && !json_of_record(first).empty()) return false;
-  return first == "[" || verify::needs_splitting(text);
+  if (first == "[" || verify::needs_splitting(text)) return true;
+  // An object may break its lines anywhere. A cut line followed by whole ones is no valid object.
+  const std::string_view start = event_files::skip_json_blanks(text);
+  const size_t length = event_files::json_length(start);
+  return first.starts_with('{') && length != std::string_view::npos && length > first.size() &&
+         !parse_binary_json(start.substr(0, length)).is_discarded();
 }
 
-std::string without_json_blanks(std::string_view json) {
-  std::string compact;
-  while (!(json = event_files::skip_json_blanks(json)).empty()) {
-    const std::string_view token = json.substr(0, json.front() == '"' ? event_files::json_length(json) : 1);
-    compact += token;
-    json.remove_prefix(token.size());
-  }
-  return compact;
-}
-
-SavedRecords records_of_json(const InputSpec& input, std::string_view text) {
-  const Result<std::string> split = whole_stream(verify::split_json(event_files::memory_stream(text)));
-  if (!split) return sample_problem(input, 0, split.error().message, kSendLinesHint);
-  std::string flat(text);
-  std::ranges::replace_if(
-      flat, [](char c) { return c == '\n' || c == '\r'; }, ' ');
+SavedRecords records_of_json(const InputSpec& input, std::string_view text, size_t most) {
+  auto split = split_json_records(verify::without_json_comments(text), most);
+  if (!split) return sample_problem(input, split.error().line, split.error().message, kSendLinesHint);
   std::vector<SavedRecord> records;
-  size_t begin = 0;
-  size_t end = 0;
-  int line = 1;
-  for (const SampleLine& element : sample_lines(*split)) {
-    const size_t previous = std::exchange(begin, flat.find(element.text, end));
-    end = begin + element.text.size();
-    line += static_cast<int>(std::ranges::count(text.substr(previous, begin - previous), '\n'));
-    if (parse_binary_json(element.text).is_discarded())
-      return sample_problem(input, line, "the record that begins here is not valid JSON", kSendLinesHint);
-    const bool indented = text.substr(begin, end - begin) != element.text;
-    records.push_back({{.value = indented ? without_json_blanks(element.text) : std::string(element.text)}, line});
-  }
+  records.reserve(split->size());
+  for (JsonRecord& each : *split) records.push_back({{.value = std::move(each.text)}, each.line});
   return records;
 }
 
@@ -151,8 +148,9 @@ InputRecord record_of_envelope(const nlohmann::json& envelope, bool kcat) {
   return record;
 }
 
-SavedRecords records_of_dump(const InputSpec& input, std::string_view text, bool kcat) {
-  SavedRecords records = is_json_document(text) ? records_of_json(input, text) : records_of_lines(sample_lines(text));
+SavedRecords records_of_dump(const InputSpec& input, std::string_view text, bool kcat, size_t most) {
+  SavedRecords records =
+      is_json_document(text) ? records_of_json(input, text, most) : records_of_lines(sample_lines(text), most);
   if (!records) return records;
   for (SavedRecord& each : *records) {
     const nlohmann::json envelope = parse_binary_json(each.record.value.value_or(""));
@@ -180,7 +178,7 @@ size_t end_of_printed_key(const SampleLine& line) {
 }
 
 /// Without labels such as `Partition:`, the lines have keys only if all have a separator.
-std::vector<SavedRecord> records_of_plain_console(std::string_view text) {
+std::vector<SavedRecord> records_of_plain_console(std::string_view text, size_t most) {
   std::vector<SampleLine> lines = sample_lines(text);
   std::erase_if(lines, is_status_line);
   const bool json = std::ranges::all_of(lines, end_of_printed_key);
@@ -189,6 +187,7 @@ std::vector<SavedRecord> records_of_plain_console(std::string_view text) {
   const auto printed = [](std::string_view part) {
     return part == "null" ? std::nullopt : std::optional(std::string(part));
   };
+  lines.resize(std::min(lines.size(), most));
   std::vector<SavedRecord> records;
   records.reserve(lines.size());
   for (const SampleLine& line : lines) {
@@ -214,12 +213,12 @@ void add_printed_headers(std::string_view text, InputRecord& record) {
     if (header.second == "null") header.second.reset();
 }
 
-SavedRecords records_of_console(const InputSpec& input, std::string_view text) {
+SavedRecords records_of_console(const InputSpec& input, std::string_view text, size_t most) {
   event_files::Text buffered = buffered_text(text);
   const std::unique_ptr<verify::Messages> dump = verify::console_dump(buffered);
-  if (!dump) return records_of_plain_console(text);
+  if (!dump) return records_of_plain_console(text, most);
   std::vector<SavedRecord> records;
-  for (verify::KafkaRecord read;;) {
+  for (verify::KafkaRecord read; records.size() < most;) {
     const Result<bool> more = dump->next(read);
     const auto line = static_cast<int>(read.line);
     if (!more || !read.problem.empty())
@@ -232,6 +231,7 @@ SavedRecords records_of_console(const InputSpec& input, std::string_view text) {
                        line});
     add_printed_headers(read.headers, records.back().record);
   }
+  return records;
 }
 
 /// Selects the columns that the input names, and accepts a header that lacks them.
@@ -268,7 +268,7 @@ bool has_csv_header(const InputSpec& input, std::string_view text) {
   return layout->width > 1 ? ending || (digits && named.line == 2) : ending && digits;
 }
 
-SavedRecords records_of_csv(const InputSpec& input, std::string_view text, SampleFile& file) {
+SavedRecords records_of_csv(const InputSpec& input, std::string_view text, SampleFile& file, size_t most) {
   event_files::Text buffered = buffered_text(text, named_columns_of(input));
   const Result<event_files::CsvLayout> layout = layout_of_sample(buffered);
   if (!layout)
@@ -281,7 +281,8 @@ SavedRecords records_of_csv(const InputSpec& input, std::string_view text, Sampl
   text.remove_prefix(buffered.info.bytes);
   std::vector<SavedRecord> records;
   event_files::CsvRow row;
-  for (auto line = static_cast<int>(buffered.line); !text.empty(); line += static_cast<int>(row.lines)) {
+  for (auto line = static_cast<int>(buffered.line); !text.empty() && records.size() < most;
+       line += static_cast<int>(row.lines)) {
     event_files::split_row(text, true, file.separator, row);
     if (!row.problem.empty()) return sample_problem(input, line, row.problem, kSendLinesHint);
     if (!row.blank() && !std::ranges::equal(row.cells, file.header, {}, &event_files::CsvCell::text))
@@ -320,17 +321,26 @@ std::optional<FieldPlace> SampleFile::find(std::string_view value, const std::st
   return number == 0 || has_control_bytes(value) ? std::nullopt : find_cell(value, separator, number - 1);
 }
 
-tl::expected<std::string, scenarios::Problem> read_sample_text(const InputSpec& input) {
+bool SampleFile::has_empty(std::string_view value, const std::string& field) const {
+  const auto named = columns.find(field);
+  if (named != columns.end()) return has_empty_cell(value, separator, named->second);
+  if (!json_of_record(value).empty()) return has_empty_json_field(value, field);
+  const uint64_t number = event_files::plain_integer(field).value_or(0);
+  return number != 0 && !has_control_bytes(value) && has_empty_cell(value, separator, number - 1);
+}
+
+tl::expected<SampleText, scenarios::Problem> read_sample_text(const InputSpec& input, size_t enough) {
   if (std::error_code error; !std::filesystem::is_regular_file(input.file, error))
     return sample_problem(input, 0, "cannot read the file: " + (error ? error.message() : "it is a folder or a pipe"));
   std::vector<std::string> detected;
-  Result<std::string> text = event_files::open_file(input.file)
-                                 .and_then([&](event_files::StreamPointer file) {
-                                   return event_files::as_text(std::move(file), {}, detected);
-                                 })
-                                 .and_then(whole_stream);
+  Result<SampleText> text =
+      event_files::open_file(input.file)
+          .and_then(
+              [&](event_files::StreamPointer file) { return event_files::as_text(std::move(file), {}, detected); })
+          .and_then([&](event_files::StreamPointer stream) { return read_text_stream(std::move(stream), enough); });
   if (!text) return sample_problem(input, 0, text.error().message, text.error().hint);
-  while (text->starts_with(event_files::kByteOrderMark)) text->erase(0, event_files::kByteOrderMark.size());
+  while (text->bytes.starts_with(event_files::kByteOrderMark)) text->bytes.erase(0, event_files::kByteOrderMark.size());
+  remove_code_fences(text->bytes);
   return std::move(*text);
 }
 
@@ -340,6 +350,7 @@ std::string detect_sample_format(const InputSpec& input, std::string_view text) 
   const bool has_status = std::ranges::any_of(sample_lines(text), is_status_line);
   if (lines.empty()) return has_status ? "console" : "lines";
   const bool document = is_json_document(records);
+  if (!document && is_json_document(verify::without_json_comments(records))) return "json";
   const std::string_view start = std::string_view(records).substr(std::min(records.find('{'), records.size()));
   const std::string first(document ? without_json_blanks(start.substr(0, event_files::json_length(start)))
                                    : event_files::strip(lines.front().text));
@@ -373,15 +384,20 @@ std::string_view describe_sample_format(std::string_view format) {
 }
 
 tl::expected<SampleFile, scenarios::Problem> split_sample(const InputSpec& input, std::string_view text,
-                                                          std::string_view format) {
+                                                          std::string_view format, size_t most) {
   SampleFile file;
   const bool names_fields = !input.unique.empty() || !input.key.empty() || !input.event_time.empty();
-  SavedRecords records = format == "lines"
-                             ? records_of_lines(sample_lines(text, input.format == "auto" && !names_fields))
-                         : format == "json"    ? records_of_json(input, without_status_lines(text) + '\n')
-                         : format == "csv"     ? records_of_csv(input, text, file)
-                         : format == "console" ? records_of_console(input, text)
-                                               : records_of_dump(input, without_status_lines(text), format == "kcat");
+  SavedRecords records;
+  if (format == "lines")
+    records = records_of_lines(sample_lines(text, input.format == "auto" && !names_fields), most);
+  else if (format == "json")
+    records = records_of_json(input, without_status_lines(text) + '\n', most);
+  else if (format == "csv")
+    records = records_of_csv(input, text, file, most);
+  else if (format == "console")
+    records = records_of_console(input, text, most);
+  else
+    records = records_of_dump(input, without_status_lines(text), format == "kcat", most);
   if (!records) return tl::unexpected(records.error());
   if (records->empty()) return sample_problem(input, 0, "the file has no records");
   file.records = std::move(*records);

@@ -13,9 +13,12 @@
 
 #include "env/escape.h"
 #include "oracle/events/csv_records.h"
+#include "real/application/field_text.h"
+#include "real/application/json_records.h"
 #include "real/application/validation.h"
 #include "verify/sources/base64.h"
 #include "verify/sources/database.h"
+#include "verify/sources/json_splitter.h"
 #include "verify/sources/json_tree.h"
 
 namespace wavetank::real {
@@ -55,6 +58,35 @@ std::string row_as_json(const std::vector<std::string>& header, const std::vecto
         "{}{}:{}", i == 0 ? '{' : ',', escape::json(header[i]),
         escape::json(escape::valid_utf8(cells[i]) == cells[i] ? cells[i] : verify::encode_base64(cells[i])));
   return json + "}";
+}
+
+/// The elements of one array, or of one for each page, or indented objects.
+TableRows rows_of_json_document(std::string_view text) {
+  const auto records = split_json_records(text);
+  if (!records)
+    return event_files::invalid(records.error().line == 0
+                                    ? records.error().message
+                                    : fmt::format("line {}: {}", records.error().line, records.error().message));
+  std::vector<std::string> rows;
+  for (const JsonRecord& each : *records) {
+    if (json_of_record(each.text).empty())
+      return event_files::invalid(
+          fmt::format("line {} ({}): this is no JSON object", each.line, escape::excerpt(each.text)));
+    rows.push_back(each.text);
+  }
+  return rows;
+}
+
+/// Why `header` is none; "" if it may be one. `below` is the text after it.
+std::string wrong_with_header(const std::vector<std::string>& header, std::string_view below, std::string_view format) {
+  const std::vector<std::string> next = take_row_cells(below, format).value_or(std::vector<std::string>());
+  for (size_t i = 0; i < header.size(); ++i)
+    if (is_value_and_no_name(header[i], i < next.size() ? next[i] : ""))
+      return fmt::format(
+          "'{}' is no name of a column, so the header seems to be missing; let the client print one, as `sqlite3 "
+          "-header` does, or set `format: lines`",
+          escape::excerpt(header[i]));
+  return std::set(header.begin(), header.end()).size() < header.size() ? "two columns have the same name" : "";
 }
 
 /// Flink, Spark and Hadoop mark unfinished files and metadata by a leading dot or underscore.
@@ -147,6 +179,7 @@ class RowCommands {
 TableRows rows_in_text(std::string_view text, std::string_view format) {
   if (format != "lines" && text.starts_with(event_files::kByteOrderMark))
     text.remove_prefix(event_files::kByteOrderMark.size());
+  if (format == "jsonl" && verify::needs_splitting(text)) return rows_of_json_document(text);
   std::vector<std::string> rows;
   std::vector<std::string> header;
   verify::JsonTree tree;
@@ -165,7 +198,7 @@ TableRows rows_in_text(std::string_view text, std::string_view format) {
       rows.push_back(std::move(cells->front()));
     } else if (header.empty()) {
       header = std::move(*cells);
-      if (std::set(header.begin(), header.end()).size() < header.size()) return wrong("two columns have the same name");
+      if (const std::string problem = wrong_with_header(header, rest, format); !problem.empty()) return wrong(problem);
     } else if (cells->size() == header.size()) {
       rows.push_back(row_as_json(header, *cells));
     } else {

@@ -11,7 +11,8 @@
 
 namespace wavetank::real {
 
-/// Rows of `csv` and `tsv` become JSON objects, by their header. A malformed row is an error, with its line.
+/// Rows of `csv` and `tsv` become JSON objects, by their header. `jsonl` also reads arrays and indented objects.
+/// A malformed row is an error, with its line.
 TableRows rows_in_text(std::string_view text, std::string_view format);
 /// The rows of a file below `folder`, or of all files that a folder or a pattern selects.
 TableRows rows_in_files(const std::filesystem::path& folder, const std::string& pattern, std::string_view format);

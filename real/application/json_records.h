@@ -1,0 +1,25 @@
+// The records of JSON that does not have one on each line: arrays, and objects that are indented or run together.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "scenarios/text/problem.h"
+#include "wavetank/result.h"
+
+namespace wavetank::real {
+
+struct JsonRecord {
+  std::string text;  ///< on one line
+  int line = 0;
+};
+
+/// At most `most` of them. A problem has only a message and, if it is known, the line.
+tl::expected<std::vector<JsonRecord>, scenarios::Problem> split_json_records(std::string_view text,
+                                                                             size_t most = SIZE_MAX);
+
+std::string without_json_blanks(std::string_view json);
+
+}  // namespace wavetank::real
