@@ -53,7 +53,7 @@ class StoresTest : public testing::Test {
                                      .records = 200,
                                      .unique = "id",
                                      .event_time = "time",
-                                     .schema = save("sale.avsc", kSaleSchema),
+                                     .schema = {save("sale.avsc", kSaleSchema)},
                                      .built_in_registry = true}}};
     spec.services.push_back({.name = "registry", .schema_registry = true});
     return spec;
