@@ -129,7 +129,7 @@ TEST_F(SampleReading, a_decimal_is_the_same_in_every_notation) {
       R"(["null",{"type":"fixed","name":"D","size":16,"logicalType":"decimal","precision":38,"scale":18}])";
   for (const std::string price : {"12.500000000000000000", "-0.000000000000000128", "0.000000000000000128",
                                   "0.000000000000000000", "-99999999999999999999.999999999999999999"})
-    EXPECT_TRUE(has(described_prices(wide, {price}), "{\"price\":" + price + "}"));
+    EXPECT_TRUE(has(described_prices(wide, {price}), fmt::format(R"({{"price":{}}})", price)));
   EXPECT_TRUE(has(described_prices(cents, {"1e8"}), "has 11 digits at the scale of 2, but the precision is 10"));
   EXPECT_TRUE(has(described_prices(wide, {"1e-19"}), "more decimal places than the scale of 18"));
   EXPECT_TRUE(has(described_prices(wide, {R"("12.5")", R"("12,5")"}), R"(:2: the record cannot be sent as Avro)"));

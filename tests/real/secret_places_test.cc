@@ -84,10 +84,11 @@ class SecretPlaces : public StandInProgram {
 };
 
 TEST_F(SecretPlaces, no_file_of_a_failure_has_one_and_its_reproducer_fails_again) {
+  std::filesystem::create_directory(folder_ / "out");
   ASSERT_EQ(run("test shop.yaml --json out/run.json --html out/run.html --junit out/run.xml --failures out"), 1)
       << printed_;
   std::string shown = printed_;
-  ASSERT_EQ(run("replay out/*.record.jsonl.gz"), 0) << printed_;
+  EXPECT_EQ(run("replay out/shop-seed-1.yaml"), 1) << printed_;
   shown += printed_;
   ASSERT_EQ(std::system(fmt::format("gunzip {}/out/*.gz", escape::shell(folder_.string())).c_str()), 0);
   size_t files = 0;
