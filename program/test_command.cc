@@ -238,9 +238,10 @@ int test_command_line(const Request& request, const TestRequest& own) {
       {&real::application_kind(), 1}, "the options", scenarios::write_scenario(*described, "."), request.settings);
   if (read.scenario) {
     protect_scenario_files(*read.scenario);
-    real::record_sample_formats(*real::application_of(*read.scenario));
+    const std::vector<scenarios::Problem> doubts = real::record_sample_formats(*real::application_of(*read.scenario));
     const scenarios::InputCheck check = scenarios::review_extension_of(*read.scenario)->check_inputs(*read.scenario);
-    fmt::print(stderr, "{}{}", scenarios::render(check.notes), scenarios::render(check.warnings));
+    fmt::print(stderr, "{}{}{}", scenarios::render(check.notes), scenarios::render(doubts),
+               scenarios::render(check.warnings));
     read.problems = check.problems;
     if (read.problems.empty()) read.problems = experiment_of(*read.scenario, {})->problems(request.real.isolated);
   }
