@@ -283,15 +283,19 @@ scenarios::InputCheck check_samples(const ApplicationSpec& spec) {
   return check;
 }
 
-void record_sample_formats(ApplicationSpec& spec) {
+std::vector<scenarios::Problem> record_sample_formats(ApplicationSpec& spec) {
+  std::vector<scenarios::Problem> warnings;
   for (InputSpec& input : spec.inputs) {
     const auto text = read_sample_text(input, kSmallSampleBytes);
     if (!text || input.format != "auto") continue;
-    const std::string detected = detect_sample_format(input, text->bytes);
-    // `format: lines` would confirm lines that are in doubt, which only the user can do.
-    const auto is_in_doubt = [](const OriginalSample& sample) { return !doubts_about(sample).empty(); };
-    if (detected != "lines" || !read_original_sample(input).map(is_in_doubt).value_or(false)) input.format = detected;
+    input.format = detect_sample_format(input, text->bytes);
+    if (input.format != "lines") continue;
+    tl::expected<OriginalSample, scenarios::Problem> sample = read_original_sample(input);
+    if (!sample) continue;
+    sample->input.format = "auto";  // the user has not confirmed the lines
+    for (scenarios::Problem& doubt : doubts_about(*sample)) warnings.push_back(std::move(doubt));
   }
+  return warnings;
 }
 
 Duration duration_of(const std::vector<Sample>& samples) {

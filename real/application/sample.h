@@ -44,9 +44,9 @@ tl::expected<Sample, scenarios::Problem> read_sample(const InputSpec& input);
 Result<std::vector<Sample>> read_input(const ApplicationSpec& spec);
 /// The problems of all inputs, or else their descriptions.
 scenarios::InputCheck check_samples(const ApplicationSpec& spec);
-/// For a new scenario: gives each input without a `format` the one that its file has, except for lines
-/// that get a warning.
-void record_sample_formats(ApplicationSpec& spec);
+/// For a new scenario: gives each input without a `format` the one that its file has. Returns the warnings about those
+/// that get `lines`, because check_samples() takes that format for a confirmation.
+std::vector<scenarios::Problem> record_sample_formats(ApplicationSpec& spec);
 Duration duration_of(const std::vector<Sample>& samples);
 
 /// The same records at the same times. With `reordered`, the partitions take their turns in another order, and each

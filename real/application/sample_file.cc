@@ -264,8 +264,9 @@ bool has_csv_header(const InputSpec& input, std::string_view text) {
   if (!layout_of_sample(numbered) || numbered.info.possible_header == 0) return false;
   const std::string_view below = sample_lines(named.buffer.data()).front().text;
   const bool digits = std::ranges::any_of(below, is_digit);
+  const bool is_first = static_cast<int>(named.line) == sample_lines(text).front().number + 1;
   const bool ending = input.file.ends_with(".csv") || input.file.ends_with(".tsv");
-  return layout->width > 1 ? ending || (digits && named.line == 2) : ending && digits;
+  return layout->width > 1 ? ending || (digits && is_first) : ending && digits;
 }
 
 SavedRecords records_of_csv(const InputSpec& input, std::string_view text, SampleFile& file, size_t most) {

@@ -29,9 +29,10 @@ class SampleReading : public testing::Test {
     input.name = "orders";
     input.file = save(name, text);
     ApplicationSpec spec{.inputs = {input}};
-    record_sample_formats(spec);
+    const std::string doubts = scenarios::render(record_sample_formats(spec));
     const scenarios::InputCheck check = check_samples(spec);
-    return scenarios::render(check.problems) + scenarios::render(check.notes) + scenarios::render(check.warnings);
+    return scenarios::render(check.problems) + scenarios::render(check.notes) + doubts +
+           scenarios::render(check.warnings);
   }
 
   /// The same for records whose field `price` has this Avro type.

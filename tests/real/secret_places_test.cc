@@ -102,9 +102,8 @@ TEST_F(SecretPlaces, no_file_of_a_failure_has_one_and_its_reproducer_fails_again
   const scenarios::Scenario kept = read("out/shop-seed-1.yaml");
   EXPECT_EQ(application_of(kept)->setup.command, application_of(read("shop.yaml"))->setup.command);
   EXPECT_EQ(application_of(kept)->inputs[0].http_headers, application_of(read("shop.yaml"))->inputs[0].http_headers);
-  for (const char* visible :
-       {"8080, ", "-port=81", "-uroot", "-p 6379", "size=10", "data/orders", "$PW", "policy=delete", "tenant={tenant}",
-        "application/json", "Idempotency-Key: {id}", "(hidden){id}"})
+  for (const char* visible : {"8080", "-port=81", "-uroot", "-p 6379", "size=10", "data/orders", "$PW", "policy=delete",
+                              "tenant={tenant}", "application/json", "Idempotency-Key: {id}", "(hidden){id}"})
     EXPECT_TRUE(mentions(kept.text, visible)) << visible << kept.text;
 }
 
