@@ -16,7 +16,7 @@ inline constexpr uint32_t kDefaultPartitions = 4;
 struct OriginalSample;
 struct SampleRepetition;
 
-/// The input of one topic. Its memory depends on the size of the file, not on the number of repetitions.
+/// The input of one topic. Its memory depends on the records that are read, not on the number of repetitions.
 class Sample {
  public:
   Sample(std::shared_ptr<const OriginalSample> original, std::shared_ptr<const SampleRepetition> repetition);
@@ -44,8 +44,9 @@ tl::expected<Sample, scenarios::Problem> read_sample(const InputSpec& input);
 Result<std::vector<Sample>> read_input(const ApplicationSpec& spec);
 /// The problems of all inputs, or else their descriptions.
 scenarios::InputCheck check_samples(const ApplicationSpec& spec);
-/// For a new scenario: gives each input without a `format` the one that its file has.
-void record_sample_formats(ApplicationSpec& spec);
+/// For a new scenario: gives each input without a `format` the one that its file has. Returns the warnings about those
+/// that get `lines`, because check_samples() takes that format for a confirmation.
+std::vector<scenarios::Problem> record_sample_formats(ApplicationSpec& spec);
 Duration duration_of(const std::vector<Sample>& samples);
 
 /// The same records at the same times. With `reordered`, the partitions take their turns in another order, and each
