@@ -53,6 +53,9 @@ Handler on_open, on_statfs, on_sync, on_lock;
 /// Adds a regular file to Trace::host_files, unless it belongs to the run.
 void note_host_file(const Call& call, const std::filesystem::path& path);
 
+// listings.cc
+Handler on_list_folder;
+
 // proc_files.cc
 Handler on_read_link;
 /// What the program reads in place of a file of /proc; nothing for one that is the same in every run.

@@ -69,6 +69,7 @@ constexpr CallFamily kCallTable[] = {
     {on_set_tid_address, "set_tid_address"},
     {on_exit_thread, "exit"},
     {on_open, "open openat creat"},
+    {on_list_folder, "getdents64"},
     {on_read_link, "readlink readlinkat"},
     {on_stat, "stat lstat fstat newfstatat"},
     {on_make_entry, "mkdir mkdirat mknod mknodat link linkat symlink symlinkat"},
@@ -101,7 +102,7 @@ constexpr CallFamily kCallTable[] = {
      "inotify_init inotify_init1 inotify_add_watch inotify_rm_watch"},
     // Files.
     {safe,
-     "lseek fadvise64 readahead sync syncfs sync_file_range access faccessat faccessat2 getdents getdents64 getcwd "
+     "lseek fadvise64 readahead sync syncfs sync_file_range access faccessat faccessat2 getdents getcwd "
      "chdir fchdir chmod fchmodat chown fchown lchown fchownat umask utime utimes futimesat getxattr lgetxattr "
      "fgetxattr "
      "setxattr lsetxattr fsetxattr listxattr llistxattr flistxattr removexattr lremovexattr fremovexattr"},

@@ -327,6 +327,7 @@ void probe_files() {
   NOTE(::write(file, "abc", 3));
   NOTE(::fsync(file) + ::fdatasync(file));
   NOTE(::fstatfs(file, &space) + ::statfs("/", &space));
+  NOTE(::syscall(SYS_getdents64, ::open("/", O_RDONLY), &status, 1));
   NOTE(::syscall(SYS_lstat, "/absent", &status));
   NOTE(::syscall(SYS_stat, path.c_str(), &status));
   NOTE(::syscall(SYS_fstat, file, &status));
