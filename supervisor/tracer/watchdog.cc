@@ -54,8 +54,10 @@ bool Watchdog::inspect(const Thread& thread) {
   if (state != 'R' && state != 'D') asleep_ += kWatchdogPeriod;
   if (computed > limit_)
     throw Uncontrollable(fmt::format(
-        "{} computed for {} without a system call. In virtual time, other threads run only when it makes a call, reads "
-        "the clock, or spins in a loop that changes nothing",
+        "{} computed for {} without a system call. It may be in a busy wait that counts its rounds, which never ends "
+        "in "
+        "virtual time: other threads run only when it makes a call such as sched_yield, reads the clock, or spins in a "
+        "loop that changes nothing",
         thread.process->program, to_string(limit_)));
   if (asleep_ > limit_)
     throw Uncontrollable(fmt::format("{} waits in system call {} in a way that virtual time does not support",
