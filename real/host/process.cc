@@ -25,8 +25,10 @@ constexpr off_t kLargestLog = off_t{20} << 20;
 constexpr uid_t kNobody = 65534;
 constexpr std::string_view kAnnotation = "[wavetank] ";
 
-/// Any other text stays as it is.
+/// Also each part of a list such as a class path. Any other text stays as it is.
 std::string moved_path(const Sandbox& sandbox, const std::string& path) {
+  if (const size_t end = path.find(":/"); end != std::string::npos && path.starts_with('/'))
+    return moved_path(sandbox, path.substr(0, end)) + ":" + moved_path(sandbox, path.substr(end + 1));
   for (const auto& [source, target] : sandbox.moved_folders)
     if ((path + "/").starts_with(source + "/")) return target + path.substr(source.size());
   return path;
