@@ -212,8 +212,9 @@ std::vector<std::string> flink_command(const FlinkInstallation& flink, const std
   if (std::error_code ignored; std::filesystem::exists(flink.prepared + "/classes.jsa", ignored))
     words.push_back(fmt::format("-XX:SharedArchiveFile={}/classes.jsa", flink.prepared));
   words.insert(words.end(), options.begin(), options.end());
-  words.insert(words.end(), {"-cp", fmt::format("{}/launcher.jar:{}", flink.prepared, flink.class_path),
-                             "wavetank.Launcher", process});
+  std::string launcher = io::environment_variable("WAVETANK_FLINK_LAUNCHER");  // set by MinimalEnvironment
+  if (launcher.empty()) launcher = flink.prepared + "/launcher.jar";
+  words.insert(words.end(), {"-cp", fmt::format("{}:{}", launcher, flink.class_path), "wavetank.Launcher", process});
   return words;
 }
 
