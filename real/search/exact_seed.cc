@@ -69,9 +69,7 @@ std::string try_seeds(FoundFailure& failure, const Experiment& experiment, const
 
 bool adopt_minimal_run(const Experiment& experiment, RealOptions options, scenarios::RunResult& run,
                        std::optional<Record>& record) {
-  // A Flink cluster has paths of the user's cache in its configuration.
-  if (!run.real || !run.real->deterministic || run.real->minimal_environment || options.kafka.java.empty() ||
-      experiment.setup().flink)
+  if (!run.real || !run.real->deterministic || run.real->minimal_environment || options.kafka.java.empty())
     return false;
   options.progress("running it again with a minimal environment, so that its reproducer is exact for other users too");
   options.progress = RealOptions().progress;
