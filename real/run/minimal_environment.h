@@ -22,8 +22,9 @@ struct MovedFolder {
 };
 
 struct MinimalEnvironment {
-  /// Moves the working directories, Kafka, the installations of commands outside the system's folders, and the folders
-  /// in which interpreters search for libraries. It takes the last two from this process's environment.
+  /// Moves the working directories, Kafka, Flink and a job's jars, the installations of commands outside the system's
+  /// folders, and the folders in which interpreters search for libraries. It takes the last two from this process's
+  /// environment.
   MinimalEnvironment(const Setup& setup, const KafkaInstallation& installation);
 
   /// Only in a mount namespace with a private /dev/shm. Mounts the folders, replaces this process's variables, and

@@ -32,12 +32,12 @@ struct SupervisedReply {
 };
 BOOST_DESCRIBE_STRUCT(SupervisedReply, (), (value, trace))
 
-/// Removes the shell's variables, and the caches that a first run would write.
-void steady_environment() {
+/// Removes the shell's variables, and the caches that a first run would write for the next.
+void steady_environment(const WorldOrder& order) {
   for (const char* name : kShellVariables) ::unsetenv(name);
   ::setenv("JAVA_TOOL_OPTIONS",
            fmt::format("-XX:-UsePerfData {}", io::environment_variable("JAVA_TOOL_OPTIONS")).c_str(), 1);
-  ::setenv("PYTHONDONTWRITEBYTECODE", "1", 1);
+  if (order.minimal == nullptr) ::setenv("PYTHONDONTWRITEBYTECODE", "1", 1);
 }
 
 /// Sockets and pipes are left out.
@@ -55,7 +55,7 @@ Bytes supervise_world(const Sandbox& outer, const WorldOrder& order, const World
   sandbox.folder = supervisor::kRunFolder;
   const auto drive = [&] {
     if (order.minimal != nullptr) order.minimal->enter(sandbox);
-    steady_environment();
+    steady_environment(order);
     VirtualNetwork network(sandbox, order.roster);
     return run_in_host_world(sandbox, network, order, [&](World world) {
       VirtualMachines machines(dynamic_cast<HostLoop&>(world.loop), network);

@@ -1,5 +1,7 @@
 // What a run in virtual time takes from its machine, and what an unknown system call does to its verdict.
+#include <fmt/format.h>
 #include <gtest/gtest.h>
+#include <sys/mount.h>
 
 #include <cstdlib>
 #include <filesystem>
@@ -16,7 +18,7 @@ namespace {
 class UsersCopy {
  public:
   UsersCopy() : root_(create_temporary_folder().value()), path_(std::getenv("PATH")) {
-    for (const char* folder : {"app", "venv/bin", "libraries", "kafka"})
+    for (const char* folder : {"app", "venv/bin", "libraries", "kafka", "flink/lib", "prepared/classes", "target"})
       std::filesystem::create_directories(root_ / folder);
     for (const char* file : {"app/app.py", "venv/bin/interpreter", "libraries/client.py"}) write(file, "first");
     std::filesystem::permissions(root_ / "venv/bin/interpreter", std::filesystem::perms::owner_all);
@@ -33,6 +35,11 @@ class UsersCopy {
     ::setenv("PATH", (root_ / "venv/bin").c_str(), 1);
     ::setenv("NODE_PATH", (root_ / "libraries").c_str(), 1);
     return {{.roles = {{"worker", {{"interpreter", "app.py"}, {}, root_ / "app"}}}}, {.libraries = root_ / "kafka"}};
+  }
+  MinimalEnvironment flink_environment() const {
+    const std::string class_path = fmt::format("{0}/prepared/launcher.jar:{0}/flink/lib/flink.jar", root_.string());
+    const Command manager{{"/bin/sh", "-cp", class_path, "jobmanager", root_ / "target/job.jar"}, {}, root_ / "app"};
+    return {{.roles = {{"coordinator", manager}}, .flink = FlinkFacts()}, {.libraries = root_ / "kafka"}};
   }
   std::vector<std::string> facts() const {
     return host_facts(environment(), false, {"/dev/shm/host/directory/app.py", "/dev/shm/host/NODE_PATH/client.py"});
@@ -54,6 +61,31 @@ TEST(VirtualHost, two_users_get_the_same_minimal_environment_until_a_file_differ
   theirs.write("app/app.py", "second");
   theirs.write("libraries/client.py", "second");
   EXPECT_EQ(differing_facts(mine.facts(), theirs.facts()), (FactNames{"file app.py", "files of NODE_PATH"}));
+}
+
+TEST(VirtualHost, a_venv_does_not_show_where_it_was_created) {
+  const UsersCopy mine;
+  mine.write("venv/pyvenv.cfg", "home = /usr/bin\ncommand = python3 -m venv /srv/ada/venv\n");
+  const Result<Bytes> seen = in_sandbox(
+      [&](Sandbox sandbox) {
+        require(::mount("tmpfs", "/dev/shm", "tmpfs", 0, nullptr) == 0, "mount a private /dev/shm");
+        mine.environment().enter(sandbox);
+        return Bytes::copy_of(contents_of("/dev/shm/host/programs/pyvenv.cfg"));
+      },
+      {});
+  if (!in_sandbox([](const Sandbox& /*sandbox*/) { return Bytes(); }, {})) GTEST_SKIP() << "no user namespaces";
+  ASSERT_TRUE(seen) << seen.error().message;
+  EXPECT_EQ(seen->text(), "home = /usr/bin\n");
+}
+
+TEST(VirtualHost, flink_and_the_jars_of_its_job_get_fixed_paths) {
+  const UsersCopy mine;
+  const MinimalEnvironment environment = mine.flink_environment();
+  FactNames folders;
+  for (const MovedFolder& each : environment.folders) folders.push_back(each.name);
+  EXPECT_EQ(folders, (FactNames{"directory", "kafka", "launcher", "flink", "jars"}));
+  EXPECT_EQ(std::ranges::count(environment.variables, "FLINK_HOME=/dev/shm/host/flink"), 1);
+  EXPECT_EQ(environment.variables, UsersCopy().flink_environment().variables);
 }
 
 TEST(VirtualHost, an_inherited_environment_names_the_variable_that_differs) {
