@@ -20,6 +20,7 @@
 #include "program/application_test.h"
 #include "program/commands.h"
 #include "program/real_runs.h"
+#include "real/application/without_kafka.h"
 #include "real/job/experiment.h"
 #include "real/job/prediction.h"
 #include "real/judge/judge.h"
@@ -252,7 +253,7 @@ int run_on_real_processes(const Request& asked) {
     const bool wall_time = !request.real.deterministic && !application && !exact;  // or else test_scenarios() decides
     if (wall_time && complain({.problems = real::wall_time_problems(scenario)})) return kUsageError;
   }
-  const auto runs = RealRuns::open(request, plan.settings);
+  const auto runs = RealRuns::open(request, plan.settings, std::ranges::any_of(plan.scenarios, real::needs_kafka));
   if (!runs) return runs.error();
   if (application || request.real.testing || (exact && !sweep && copy.empty()))
     return test_scenarios(request, plan.scenarios, **runs);

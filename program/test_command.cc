@@ -16,6 +16,7 @@
 #include "program/application_test.h"
 #include "program/commands.h"
 #include "real/application/sample.h"
+#include "real/application/without_kafka.h"
 #include "real/flink/installation.h"
 #include "real/run/virtual_time.h"
 #include "scenarios/text/name.h"
@@ -250,7 +251,7 @@ int test_command_line(const Request& request, const TestRequest& own) {
   if (std::error_code ignored; !std::filesystem::is_directory(folder, ignored))
     return real_failure({ErrorCode::kInvalid, fmt::format("--write: the folder {} does not exist", folder.string())});
   read.scenario->path = own.file.empty() ? kDefaultTestFile : own.file;
-  const auto runs = RealRuns::open(request, {});
+  const auto runs = RealRuns::open(request, {}, real::needs_kafka(*read.scenario));
   if (!runs) return runs.error();
   return test_scenarios(request, {*read.scenario}, **runs,
                         [&](scenarios::Scenario learnt) { return write_test_scenario(std::move(learnt), own.file); });
@@ -268,7 +269,7 @@ int run_test(Request request, const TestRequest& own) {
   }
   if (!own.check && (own.install || !own.install_flink.empty())) return kHeld;
   if (!own.check) return own.inputs.empty() ? run_on_real_processes(request) : test_command_line(request, own);
-  const std::optional<real::KafkaInstallation> kafka = check_machine(request.real);
+  const std::optional<real::KafkaInstallation> kafka = check_machine(request.real, /*with_kafka=*/true);
   if (!kafka) return kUsageError;
   say(escape::terminal(fmt::format("This machine can run tests, with Kafka {} and {}.", kafka->version, kafka->java)) +
       "\n");

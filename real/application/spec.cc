@@ -41,7 +41,9 @@ const OptionTable& brokers_options() {
   using B = BrokersSpec;
   static const OptionTable table(
       "kafka",
-      {option("brokers", &B::brokers, "The number of brokers. Topics have up to three replicas."),
+      {option("enabled", &B::enabled,
+              "Whether Kafka starts. Without it, a test needs neither Java nor a Kafka installation."),
+       option("brokers", &B::brokers, "The number of brokers. Topics have up to three replicas."),
        option("addresses", &B::addresses,
               "Further addresses of the brokers, each as HOST:PORT. `localhost:9092` and `kafka:9092` always work."),
        option("properties", &B::properties, "Further settings of the brokers, each as KEY=VALUE.")});
@@ -303,6 +305,7 @@ std::optional<Alias> parse_alias(std::string_view text) {
 }
 
 std::vector<Alias> aliases_of(const BrokersSpec& kafka) {
+  if (!kafka.enabled) return {};
   return with_addresses({{"localhost", kProxyPort}, {"kafka", kProxyPort}}, kafka.addresses);
 }
 

@@ -13,6 +13,7 @@
 #include "real/application/schemas.h"
 #include "real/application/spec.h"
 #include "real/application/validation.h"
+#include "real/application/without_kafka.h"
 #include "real/flink/cluster.h"
 #include "real/record/flink_events.h"
 #include "scenarios/text/extends.h"
@@ -89,7 +90,7 @@ class ApplicationSystem final : public System, public scenarios::SyntaxExtension
 
   Roster roster() const override {
     Roster roster;
-    roster.add({"broker", spec.kafka.brokers}).add({"controller"});
+    if (spec.kafka.enabled) roster.add({"broker", spec.kafka.brokers}).add({"controller"});
     for (const ProgramSpec& program : spec.all_programs()) roster.add({program.name, program.count});
     for (const ProgramSpec& program : spec.programs)
       for (const NodeId node : roster.nodes_of(program.name)) roster.groups["workers"].push_back(node);
@@ -164,6 +165,9 @@ class ApplicationSystem final : public System, public scenarios::SyntaxExtension
     if (reader.reported() == 0)
       for (const SpecMistake& mistake : mistakes_in(spec))
         reader.report(place_of_path(reading.find(""), mistake.path), mistake.message, mistake.hint);
+    if (const Node* const faults = reading.find("faults");
+        faults != nullptr && reader.reported() == 0 && !spec.kafka.enabled)
+      refuse_kafka_faults(*faults, roster(), reader);
     if (reader.reported() == 0) reading.read_faults(roster());
     return false;
   }
@@ -254,7 +258,7 @@ SystemKind make_application_kind() {
   events.insert(events.begin(), EventType{.name = "marked", .summary = "A process printed `WAVETANK event marked`."});
   SystemKind kind = system_kind<ApplicationSystem>("application", std::move(events), {});
   kind.vocabulary = faults::with_wire_steps(kind.vocabulary);
-  kind.summary = "An existing Kafka application, which `wavetank test` runs on real brokers.";
+  kind.summary = "An existing application, which `wavetank test` runs with real brokers and services.";
   return kind;
 }
 

@@ -5,8 +5,10 @@
 
 #include <algorithm>
 #include <cctype>
+#include <iterator>
 
 #include "real/application/request_input.h"
+#include "real/application/without_kafka.h"
 #include "real/run/problems.h"
 #include "real/run/virtual_date.h"
 #include "scenarios/text/name.h"
@@ -54,6 +56,7 @@ class SpecReview {
     for (const InputSpec& input : spec_.inputs) check_input(input);
     for (const ServiceSpec& service : spec_.services) check_service(service);
     for (const OutputSpec& output : spec_.outputs) check_output(output);
+    if (!spec_.kafka.enabled) std::ranges::move(mistakes_without_kafka(spec_), std::back_inserter(mistakes_));
     return std::move(mistakes_);
   }
 

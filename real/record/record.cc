@@ -31,6 +31,10 @@ std::string tail_of(const scenarios::ProcessLog& log) {
 
 }  // namespace
 
+bool has_brokers(const std::vector<RecordedNode>& nodes) {
+  return std::ranges::count(nodes, "broker", &RecordedNode::role) != 0;
+}
+
 std::vector<const StoredRecord*> in_order_seen(const Stream& stream) {
   std::vector<const StoredRecord*> seen;
   for (const StoredRecord& each : stream.records)

@@ -315,6 +315,9 @@ struct Record {
   std::string log_tail(NodeId node) const;
 };
 
+/// False for a run without Kafka.
+bool has_brokers(const std::vector<RecordedNode>& nodes);
+
 /// The records that a consumer saw while the run lasted, in that order.
 std::vector<const StoredRecord*> in_order_seen(const Stream& stream);
 

@@ -28,7 +28,6 @@ Setup setup_for(const Experiment& experiment, const RealOptions& options) {
 Record prepared_record(const Experiment& experiment, uint64_t seed, const RealOptions& options) {
   Record record{{.path = experiment.scenario().path,
                  .seed = seed,
-                 .kafka_version = options.kafka.version,
                  .parallel_runs = options.parallel_runs,
                  .strict = options.strict}};
   experiment.prepare(record);
@@ -61,18 +60,27 @@ Deployment::Deployment(const Experiment& experiment, uint64_t seed, const RealOp
   });
 }
 
-void Deployment::start() {
+void Deployment::start_kafka() {
   options_.progress("starting Kafka " + options_.kafka.version);
+  site_.recorder.record().header.kafka_version = options_.kafka.version;
   services_.start_kafka();
   input_.connect();
   auto topics = std::make_unique<Topics>(site_, experiment_);
   topics_ = topics.get();
   outputs_.insert(outputs_.begin(), std::move(topics));
+}
+
+void Deployment::start() {
+  if (site_.has_kafka()) start_kafka();
   if (setup_.backlog) options_.progress("writing the backlog");
   input_.write_early_input();
   options_.progress("starting the application");
   services_.start_application();
   input_.finish_preloading();
+}
+
+void Deployment::keep_topic_records() {
+  if (topics_ != nullptr) topics_->keep_records();
 }
 
 void Deployment::begin_input() {
@@ -99,10 +107,8 @@ bool Deployment::any_fault_started() {
   return std::ranges::any_of(site_.recorder.record().faults.ledger, &faults::LedgerEntry::started);
 }
 
-const Survey& Deployment::survey(uint32_t in_sync) {
-  Survey survey{.input_complete = input_.complete(), .partitions = topics_->positions()};
-  input_.requests().describe_waiting(survey);
-  for (const std::unique_ptr<Output>& output : outputs_) output->describe_waiting(survey);
+Survey Deployment::surveyed_by_brokers(Survey survey, uint32_t in_sync) {
+  survey.partitions = topics_->positions();
   survey = site_.await([admin = site_.admin, survey, groups = site_.activity().groups_in_use(), in_sync] {
     return admin->complete(survey, groups, in_sync);
   });
@@ -113,20 +119,38 @@ const Survey& Deployment::survey(uint32_t in_sync) {
       state->data_end = position.data_end;
     }
   const NodeId broker = setup_.roster.nodes_of("broker").front();
-  for (const NodePlace& node : setup_.roster.nodes)
-    if (site_.cluster.state(node.id) != NodeState::kUp || is_cut_off(node.id)) survey.absent.push_back(node.id);
   if (survey.outage.empty() && is_cut_off(broker))
     survey.outage = "no worker can reach " + setup_.roster.nodes[broker].name;
+  return survey;
+}
+
+const Survey& Deployment::survey(uint32_t in_sync) {
+  Survey survey{.input_complete = input_.complete()};
+  input_.requests().describe_waiting(survey);
+  for (const std::unique_ptr<Output>& output : outputs_) output->describe_waiting(survey);
+  if (site_.has_kafka()) survey = surveyed_by_brokers(std::move(survey), in_sync);
+  for (const NodePlace& node : setup_.roster.nodes)
+    if (site_.cluster.state(node.id) != NodeState::kUp || is_cut_off(node.id)) survey.absent.push_back(node.id);
   survey.at = site_.now();
   return site_.recorder.record().ending.survey = std::move(survey);
 }
 
-/// From all brokers; or, for a broker, from all workers.
+/// From all brokers; or, for a broker, from all workers. Without Kafka, each service has the part of the brokers.
 bool Deployment::is_cut_off(NodeId node) const {
   const std::vector<RecordedNode>& nodes = site_.activity().nodes();
-  return std::ranges::all_of(setup_.roster.nodes, [&](const NodePlace& other) {
-    const bool peer = nodes[node].role == "broker" ? nodes[other.id].is_program() : other.role == "broker";
-    return !peer || site_.cluster.is_cut(node, other.id) || site_.cluster.is_cut(other.id, node);
+  const auto is_cut_from_all = [&](const auto& is_peer) {
+    return std::ranges::all_of(setup_.roster.nodes, [&](const NodePlace& other) {
+      return !is_peer(nodes[other.id]) || site_.cluster.is_cut(node, other.id) || site_.cluster.is_cut(other.id, node);
+    });
+  };
+  std::vector<std::string> servers;
+  if (site_.has_kafka()) servers.emplace_back("broker");
+  for (const RoleSetup& role : setup_.roles)
+    if (role.is_service() && !site_.has_kafka()) servers.push_back(role.role);
+  if (std::ranges::count(servers, nodes[node].role) != 0)
+    return is_cut_from_all([](const RecordedNode& other) { return other.is_program(); });
+  return std::ranges::any_of(servers, [&](const std::string& role) {
+    return is_cut_from_all([&](const RecordedNode& other) { return other.role == role; });
   });
 }
 

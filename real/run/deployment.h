@@ -1,4 +1,4 @@
-// Deployment: Kafka, the application, its input and its outputs in one world, and what can be asked of them.
+// Deployment: the application, its servers, input and outputs in one world, and what can be asked of them.
 #pragma once
 
 #include <memory>
@@ -20,8 +20,8 @@ class Deployment {
 
   Site& site() { return site_; }
   InputFeeder& input() { return input_; }
-  /// After start().
-  Topics& topics() { return *topics_; }
+  /// As Topics::keep_records(). After start().
+  void keep_topic_records();
 
   /// Returns when the input can begin.
   void start();
@@ -32,7 +32,8 @@ class Deployment {
   void copy_ledger(const std::vector<faults::LedgerEntry>& ledger, size_t first);
   bool any_fault_started();
 
-  /// Asks the brokers, and keeps the answer in the record. Fewer than `in_sync` replicas count as an outage.
+  /// Asks the outputs and any brokers, and keeps the answer in the record. Fewer than `in_sync` replicas count as an
+  /// outage.
   const Survey& survey(uint32_t in_sync);
   /// The sum of all committed and fetched offsets at the latest survey, which grows while the application works.
   int64_t progress();
@@ -44,6 +45,8 @@ class Deployment {
   DataVerdict judge(bool partial);
 
  private:
+  void start_kafka();
+  Survey surveyed_by_brokers(Survey survey, uint32_t in_sync);
   bool is_cut_off(NodeId node) const;
 
   const Experiment& experiment_;
@@ -54,7 +57,7 @@ class Deployment {
   Services services_;
   InputFeeder input_;
   std::vector<std::unique_ptr<Output>> outputs_;
-  Topics* topics_ = nullptr;  // the first of outputs_, once Kafka runs
+  Topics* topics_ = nullptr;  // the first of outputs_, once Kafka runs; null without it
 };
 
 }  // namespace wavetank::real

@@ -37,7 +37,7 @@ void InputFeeder::connect() {
 }
 
 void InputFeeder::write_early_input() {
-  while (site_.setup.backlog ? !complete() : preloads() && (source_->next_due() == Time{} || !producer_->idle()))
+  while (site_.setup.backlog ? !complete() : preloads() && (source_->next_due() == Time{} || !is_producer_idle()))
     site_.step();
 }
 
@@ -76,9 +76,10 @@ void InputFeeder::set_speed(double speed) {
 }
 
 void InputFeeder::poll() {
-  if (!producer_ || (!site_.input_began && !site_.setup.backlog && !preloads())) return;
+  if (site_.has_kafka() && !producer_) return;
+  if (!site_.input_began && !site_.setup.backlog && !preloads()) return;
   send_due_records();
-  take_deliveries();
+  if (producer_) take_deliveries();
   if (application_ready_) requests_.poll();
   if (is_exhausted()) return;
   const Duration ahead = std::min(source_->next_due(), last_due()) - schedule_time();

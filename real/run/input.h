@@ -18,7 +18,7 @@ class InputFeeder {
   InputFeeder(Site& site, std::unique_ptr<InputSource> source, bool burst)
       : site_(site), source_(std::move(source)), burst_(burst) {}
 
-  /// When the topics exist.
+  /// When the topics exist. A run without Kafka does not call it.
   void connect();
   /// A task of the loop.
   void poll();
@@ -42,10 +42,11 @@ class InputFeeder {
   /// Every record that will come at the current speed was sent, and acknowledged or refused. Requests may
   /// still wait.
   bool complete() const {
-    return (is_exhausted() || (speed_ == 0 && source_->next_due() > position_)) && producer_->idle();
+    return (is_exhausted() || (speed_ == 0 && source_->next_due() > position_)) && is_producer_idle();
   }
 
  private:
+  bool is_producer_idle() const { return !producer_ || producer_->idle(); }
   Time schedule_time() const;
   bool preloads() const { return !site_.recorder.record().header.preloaded.empty(); }
   void send_due_records();

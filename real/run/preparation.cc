@@ -34,6 +34,7 @@ void exercise_broker(const World& world, const Setup& setup, const KafkaInstalla
 
 std::string prepare_for_virtual_time(const RealOptions& options) {
   KafkaInstallation kafka = options.kafka;
+  if (kafka.java.empty()) return "";
   const std::string parent = prepared_folder(kafka);
   const io::Descriptor lock(::open(parent.c_str(), O_RDONLY | O_CLOEXEC));
   if (::flock(lock.number(), LOCK_EX) != 0) return "";

@@ -36,7 +36,8 @@ Services::Services(Site& site) : site_(site) {
 
 /// Root has no special rights in a user namespace, so it cannot enter the private folder of another user.
 void Services::check_access() const {
-  std::vector<std::string> paths{site_.kafka.installation.libraries, site_.kafka.installation.java};
+  std::vector<std::string> paths;
+  if (site_.has_kafka()) paths = {site_.kafka.installation.libraries, site_.kafka.installation.java};
   for (const RoleSetup& role : site_.setup.roles) paths.push_back(role.command.directory);
   for (const std::string& path : paths)
     if (::access(path.c_str(), R_OK | X_OK) != 0 && errno == EACCES)

@@ -14,9 +14,9 @@ Site::Site(const World& world, const Setup& setup, const KafkaInstallation& inst
     : world(world),
       setup(setup),
       kafka{installation, world.network, setup.roster, setup.kafka.properties, setup.kafka.combined},
-      admin(world.kafka.admin(direct_servers())),
       recorder(std::move(record), setup, vocabulary),
       cluster(world, setup.steps, recorder) {
+  if (has_kafka()) admin = world.kafka.admin(direct_servers());
   recorder.on_event = [this](const ProcessEvent& event) {
     using enum ProcessEvent::Kind;
     if (event.kind == kInputBegan) annotate(kNoNode, "the input begins");
@@ -26,8 +26,10 @@ Site::Site(const World& world, const Setup& setup, const KafkaInstallation& inst
 }
 
 std::vector<std::string> Site::variables() const {
-  return {"KAFKA_BOOTSTRAP_SERVERS=" + kafka.bootstrap_servers(kProxyPort),
-          "WAVETANK_SHARED=" + shared_folder().string()};
+  std::vector<std::string> all;
+  if (has_kafka()) all.push_back("KAFKA_BOOTSTRAP_SERVERS=" + kafka.bootstrap_servers(kProxyPort));
+  all.push_back("WAVETANK_SHARED=" + shared_folder().string());
+  return all;
 }
 
 void Site::annotate(NodeId node, const std::string& text) const {

@@ -18,6 +18,7 @@ struct Site {
 
   Time now() const { return cluster.now(); }
   const Activity& activity() const { return recorder.activity(); }
+  bool has_kafka() const { return has_brokers(activity().nodes()); }
   /// WAVETANK_SHARED.
   std::filesystem::path shared_folder() const { return world.sandbox.folder / "shared"; }
   /// What all processes get, as NAME=VALUE.
@@ -49,7 +50,7 @@ struct Site {
   const World& world;
   const Setup& setup;
   KafkaServers kafka;
-  std::shared_ptr<Admin> admin;
+  std::shared_ptr<Admin> admin;  ///< null without Kafka
   Recorder recorder;
   ProcessCluster cluster;
   std::vector<std::function<void()>> tasks;  ///< none may block
