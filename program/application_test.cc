@@ -10,6 +10,7 @@
 #include "cli/commands.h"
 #include "env/escape.h"
 #include "program/real_search.h"
+#include "real/application/without_kafka.h"
 #include "real/flink/cluster.h"
 #include "real/flink/installation.h"
 #include "real/judge/account.h"
@@ -262,6 +263,9 @@ class ApplicationTest {
       tell(fmt::format("  not judged: {}", fmt::join(internal, ", ")));
     for (const scenarios::ClientFact& fact : run.real.value_or(scenarios::RealRun()).clients)
       tell(fmt::format("  {}: {}", fact.name, fact.value));
+    if (spec() == nullptr) return;
+    if (const std::string unused = real::unused_kafka_remark(*spec(), records_.steady.front()); !unused.empty())
+      tell(unused);
   }
 
   const Request& request_;

@@ -99,13 +99,16 @@ int real_failure(const Error& error) {
 
 void use_real_options(real::RealOptions options) { given_real_options = std::move(options); }
 
-std::optional<real::KafkaInstallation> check_machine(const RealRequest& request) {
+std::optional<real::KafkaInstallation> check_machine(const RealRequest& request, bool with_kafka) {
   if (given_real_options) return given_real_options->kafka;
   std::vector<Error> missing;
-  const Result<std::string> java = real::find_java();
+  const Result<std::string> java = with_kafka ? real::find_java() : std::string();
   if (!java) missing.push_back(java.error());
-  Result<real::KafkaInstallation> kafka = real::find_kafka(request.kafka_home);
+  Result<real::KafkaInstallation> kafka = with_kafka ? real::find_kafka(request.kafka_home) : real::KafkaInstallation();
   if (!kafka) missing.push_back(kafka.error());
+  if (!missing.empty())
+    missing.back().hint +=
+        "\nAn application that does not use Kafka needs none of this with `kafka: {enabled: false}`.";
   if (request.isolated &&
       io::find_program("ip", fmt::format("{}:/usr/sbin:/sbin", io::environment_variable("PATH"))).empty())
     missing.push_back({ErrorCode::kInvalid, "a real run needs the program `ip`", "sudo apt-get install iproute2"});
@@ -146,7 +149,8 @@ RealRuns::RealRuns(const Request& request, std::vector<std::string> settings)
       terminal_(::fcntl(STDERR_FILENO, F_DUPFD_CLOEXEC, 0)),
       began_(scenarios::wall_clock()) {}
 
-tl::expected<std::unique_ptr<RealRuns>, int> RealRuns::open(const Request& request, std::vector<std::string> settings) {
+tl::expected<std::unique_ptr<RealRuns>, int> RealRuns::open(const Request& request, std::vector<std::string> settings,
+                                                            bool with_kafka) {
   const auto refuse = [](const std::string& message) {
     return tl::unexpected(real_failure({ErrorCode::kInvalid, message}));
   };
@@ -184,7 +188,7 @@ tl::expected<std::unique_ptr<RealRuns>, int> RealRuns::open(const Request& reque
   Result<std::optional<scenarios::SuiteResult>> baseline = read_baseline(request);
   if (!baseline) return refuse(baseline.error().message);
   runs->baseline_ = std::move(*baseline);
-  std::optional<real::KafkaInstallation> kafka = check_machine(request.real);
+  std::optional<real::KafkaInstallation> kafka = check_machine(request.real, with_kafka);
   if (!kafka) return tl::unexpected(kUsageError);
   Result<real::Spool> spool = real::Spool::create();
   if (!spool) return refuse(spool.error().message);

@@ -44,7 +44,8 @@ struct RealBatch {
 class RealRuns {
  public:
   /// Checks the machine, reads the baseline, and prints whatever is wrong. `request` must outlive the result.
-  static tl::expected<std::unique_ptr<RealRuns>, int> open(const Request& request, std::vector<std::string> settings);
+  static tl::expected<std::unique_ptr<RealRuns>, int> open(const Request& request, std::vector<std::string> settings,
+                                                           bool with_kafka);
 
   /// Writes reproducers with their records, and shrinks if that was asked for. A set-up failure ends the batch.
   scenarios::SuiteResult run(const RealBatch& batch);
@@ -114,8 +115,9 @@ scenarios::ScenarioResult asked_of_real(const scenarios::Scenario& scenario);
 /// command line still sets `stop`, `keep` and `isolated`.
 void use_real_options(real::RealOptions options);
 
-/// Java, Kafka and what isolation needs. Prints each missing piece with the command that supplies it.
-std::optional<real::KafkaInstallation> check_machine(const RealRequest& request);
+/// What isolation needs, and Java and Kafka if they are wanted; otherwise the installation is empty. Prints each
+/// missing piece with the command that supplies it.
+std::optional<real::KafkaInstallation> check_machine(const RealRequest& request, bool with_kafka);
 /// Prints the error with its hint, and returns the exit code.
 int real_failure(const Error& error);
 

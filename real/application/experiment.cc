@@ -111,7 +111,7 @@ class ApplicationExperiment final : public Experiment {
       if (output.partitions != 0) setup.topics.push_back({output.name, output.partitions});
     setup.default_partitions = setup.topics.empty() ? kDefaultPartitions : setup.topics.front().partitions;
     setup.preload_settle = spec_.settle;
-    setup.kafka = application_kafka(scenario(), spec_, setup);
+    if (spec_.kafka.enabled) setup.kafka = application_kafka(scenario(), spec_, setup);
     for (const ServiceSpec& service : spec_.services) {
       RoleSetup& role = setup.roles.emplace_back(RoleSetup{service.name,
                                                            {service.command, service.env, spec_.directory, true},
@@ -252,7 +252,7 @@ class ApplicationExperiment final : public Experiment {
                              .aliases = aliases_of(program),
                              .may_finish = spec_.backlog,
                              .in_pipeline = !spec_.programs.empty(),
-                             .passive = run_.passive.contains(program.name)});
+                             .passive = !spec_.kafka.enabled || run_.passive.contains(program.name)});
   }
 
   void report_changed_clients(const std::vector<scenarios::ClientFact>& facts, scenarios::RunResult& run) const {

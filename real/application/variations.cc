@@ -16,7 +16,7 @@ class ApplicationVariations final : public Variations {
 
   void set_shape(scenarios::Scenario& scenario, uint32_t workers, uint32_t brokers) const override {
     application_of(scenario)->workers.count = workers;
-    application_of(scenario)->kafka.brokers = brokers;
+    if (BrokersSpec& kafka = application_of(scenario)->kafka; kafka.enabled) kafka.brokers = brokers;
   }
 
   Input input(const scenarios::Scenario& scenario) const override {

@@ -159,7 +159,7 @@ class Campaign {
   /// Sends the input up to `position` without faults, unless `first` must meet a new application.
   void start(const Trial& first, double position) {
     deployment_.start();
-    deployment_.topics().keep_records();
+    deployment_.keep_topic_records();
     deployment_.begin_input();
     if (first.fresh) return;
     const Duration ahead{static_cast<int64_t>(static_cast<double>(input_.duration().ns) * position / 1e6 -
@@ -339,7 +339,7 @@ class Campaign {
   /// Brings back a broker that a trial has left down. False if its replicas do not catch up.
   bool restore_nodes() {
     const std::vector<NodeId> brokers = site_.setup.roster.nodes_of("broker");
-    if (brokers.size() == 1) return true;
+    if (brokers.size() <= 1) return true;
     for (const NodeId broker : brokers)
       if (site_.cluster.incarnation(broker) > 0) site_.cluster.start(broker);
     const Time deadline = site_.now() + patience();

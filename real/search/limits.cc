@@ -22,7 +22,7 @@ std::vector<std::string> limits_of(const SearchSubject& subject, const RealOptio
   else if (!subject.divisible)
     limits.emplace_back(
         "Each fault needed a run of its own. If each result has the id of its input, one run takes many faults.");
-  if (!profile.in_group && profile.unsupported_group.empty())
+  if (profile.brokers > 0 && !profile.in_group && profile.unsupported_group.empty())
     limits.emplace_back("The workers form no consumer group, so no partition was moved between them.");
   for (const Profile& each : profile.programs) {
     const ApplicationSpec& spec = *application_of(subject.scenario);
@@ -45,6 +45,11 @@ std::vector<std::string> limits_of(const SearchSubject& subject, const RealOptio
     limits.emplace_back("No failed request was sent again, so duplicates from a caller's retry were not tested.");
   add_disk_limits(profile, options.deterministic, limits);
   if (!options.isolated) limits.emplace_back("Without isolation, no worker was cut off or replaced.");
+  if (profile.brokers == 0) {
+    limits.emplace_back(
+        "Not tried: the services' error replies, wrong clocks, the order of results and limits on time.");
+    return limits;
+  }
   if (options.strict.ordered.empty())
     limits.emplace_back(
         "The order of results was not checked. That needs a topic whose results have a key, name their input, and keep "

@@ -48,8 +48,9 @@ class OutageSet {
     for (const Profile& program : programs)
       if (const Profile::Step* const write = program.step("Produce"); write != nullptr && !program.step("EndTxn"))
         add(program, "no write reaches the brokers", lost_writes(*write), nullptr);
-    add(whole, "all workers are cut off from the brokers",
-        {"outage", {}, "partition", {{"groups", {"workers", "brokers"}}}}, nullptr);
+    if (whole.brokers > 0)
+      add(whole, "all workers are cut off from the brokers",
+          {"outage", {}, "partition", {{"groups", {"workers", "brokers"}}}}, nullptr);
     std::ranges::stable_sort(trials_, {}, &Trial::rank);
     return std::move(trials_);
   }
@@ -120,8 +121,9 @@ std::vector<std::string> untried_outages(const SearchSubject& subject, Duration 
   if (!deterministic) {
     std::vector<std::string> faults;
     for (const Trial& trial : outage_trials(subject, longest)) faults.push_back(trial.description);
-    sentences.push_back(
-        fmt::format("Not tried, because long outages need --deterministic: {}.", fmt::join(faults, "; ")));
+    if (!faults.empty())
+      sentences.push_back(
+          fmt::format("Not tried, because long outages need --deterministic: {}.", fmt::join(faults, "; ")));
   }
   for (const ClientTimeout& timeout : subject.timeouts)
     if (!can_expire(timeout, subject.profile, longest) && timeout.value >= kShortestLongTimeout)

@@ -49,7 +49,10 @@ uint32_t most_runs(const SearchSubject& subject, const SearchSettings& settings)
 }
 
 SearchScope scope_of_search(const SearchSubject& subject, const SearchSettings& settings) {
-  SearchScope scope{{subject.profile.workers, 1}, settings.options.isolated, {}, settings.longest_error};
+  SearchScope scope{{subject.profile.workers, std::min(subject.profile.brokers, 1U)},
+                    settings.options.isolated,
+                    {},
+                    settings.longest_error};
   if (const ApplicationSpec* const application = application_of(subject.scenario))
     for (const ServiceSpec& service : application->services)
       if (service.command.empty()) scope.built_in_services.push_back(service.name);
@@ -342,9 +345,9 @@ class Search {
       if (reduced)
         agenda_.trial(index).shape.brokers = profile.brokers;
       else if (board_.claim(index))
-        agenda_.conclude(
-            index, single ? State::kNoEffect : State::kDoubtful,
-            fmt::format("with {} workers and {} brokers, and no fault: {}", shape.workers, shape.brokers, trouble));
+        agenda_.conclude(index, single ? State::kNoEffect : State::kDoubtful,
+                         fmt::format("with {} workers{}, and no fault: {}", shape.workers,
+                                     shape.brokers == 0 ? "" : fmt::format(" and {} brokers", shape.brokers), trouble));
     }
   }
 

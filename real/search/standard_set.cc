@@ -138,7 +138,7 @@ class StandardSet {
     }
     for (const Step& step : profile_.steps)
       if (step.is_service()) add_service(step);
-    add_broker_failures();
+    if (profile_.brokers > 0) add_broker_failures();
     std::ranges::stable_sort(trials_, {}, &Trial::rank);
     return std::move(trials_);
   }
