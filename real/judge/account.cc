@@ -22,10 +22,9 @@ void add_timing_caveats(const Record& record, std::vector<std::string>& all) {
   Duration delay;
   for (const InputEntry& each : record.input) delay = std::max(delay, each.sent - each.due);
   if (delay > kNoticeableInputDelay)
-    all.push_back(
-        fmt::format("Input was sent up to {} late, which counts as latency. The machine was overloaded, or the brokers "
-                    "did not take it.",
-                    for_people(delay)));
+    all.push_back(fmt::format("Input was sent up to {} late, which counts as latency. The machine was overloaded{}.",
+                              for_people(delay),
+                              has_brokers(record.header.nodes) ? ", or the brokers did not take it" : ""));
   if (record.header.longest_stall > kNoticeableStall)
     all.push_back(fmt::format("Wavetank's proxy stood still for up to {}, which delayed the application's requests.",
                               for_people(record.header.longest_stall)));
@@ -40,7 +39,7 @@ void add_process_caveats(const Record& record, const Activity& activity, std::ve
                     exits.size(), exits.back().node, to_string(exits.back().at, 3),
                     exits.back().last_error.empty() ? "" : ", after logging: ", exits.back().last_error));
   // With a backlog, time 0 is the first fetch of any worker.
-  if (record.ending.input_ended == Time{}) return;
+  if (record.ending.input_ended == Time{} || !has_brokers(record.header.nodes)) return;
   for (NodeId node = 0; node < record.header.nodes.size(); ++node)
     if (record.header.nodes[node].role == "worker" && !record.header.nodes[node].in_pipeline &&
         !activity.process(node).took_part)
@@ -92,9 +91,11 @@ std::vector<std::string> caveats_of(const scenarios::Scenario& scenario, const R
   if (const auto refused = std::ranges::count_if(record.input, is_refused); refused > 0)
     all.push_back(fmt::format("The brokers did not acknowledge {} of the input records.", refused));
   if (record.ending.survey.offsets.empty() && record.ending.caught_up != Time::never())
-    all.emplace_back(
-        "No consumer group had committed offsets, so only fetches and silence showed that the application had caught "
-        "up.");
+    all.emplace_back(has_brokers(record.header.nodes)
+                         ? "No consumer group had committed offsets, so only fetches and silence showed that the "
+                           "application had caught "
+                           "up."
+                         : "Only the silence of its outputs showed that the application had caught up.");
   for (const faults::Fault& fault : scenario.faults.faults) {
     const auto entry = std::ranges::find(record.faults.ledger, fault.id, &faults::LedgerEntry::id);
     if (fault.trigger.cycle_phase.waits())
@@ -109,9 +110,9 @@ std::vector<std::string> caveats_of(const scenarios::Scenario& scenario, const R
     if (entry != record.faults.ledger.end() && entry->touched == 0 && record.header.flink_version.empty() &&
         (entry->started ? std::ranges::any_of(fault.arguments, selects_owner) : !fault.trigger.event.empty()))
       all.push_back(
-          fmt::format("Fault {} had no effect. Without a consumer group, `owner-of` needs lines such as `WAVETANK owns "
+          fmt::format("Fault {} had no effect. {}`owner-of` needs lines such as `WAVETANK owns "
                       "orders/3` in the application's output, and `event` always needs `WAVETANK event NAME`.",
-                      fault.id));
+                      fault.id, has_brokers(record.header.nodes) ? "Without a consumer group, " : ""));
   }
   return all;
 }

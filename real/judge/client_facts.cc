@@ -61,6 +61,7 @@ constexpr FactReader kFactReaders[] = {
 }  // namespace
 
 std::vector<scenarios::ClientFact> client_facts(const Record& record, const Activity& activity) {
+  if (!has_brokers(record.header.nodes)) return {};
   std::map<std::string_view, std::set<std::string>> values;
   for (const Exchange& exchange : record.exchanges) {
     if (exchange.reply || !exchange.decoded || !record.header.nodes[exchange.client].is_program()) continue;

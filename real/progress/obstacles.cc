@@ -89,7 +89,11 @@ std::optional<Obstacle> unsettled_group(const Activity& activity, Time now) {
 std::optional<Obstacle> latecomer(const Activity& activity, const std::set<TopicPartition>& unread, Time now) {
   for (const NodeId node : workers_of(activity))
     if (!activity.takes_part(node, until(now)))
-      return Obstacle{name_of_node(activity, node) + " neither fetches nor is in a consumer group", node};
+      return Obstacle{
+          name_of_node(activity, node) + (activity.nodes()[node].passive
+                                              ? " has sent no request; if it waits for work, give it `port` or `ready`"
+                                              : " neither fetches nor is in a consumer group"),
+          node};
   for (const auto& [name, group] : activity.groups()) {
     if (group.members.empty()) continue;
     if (std::optional<Obstacle> found = ownerless_partitions(activity, name, until(now))) return found;
