@@ -98,7 +98,7 @@ uint16_t Nodes::free_port(uint32_t node) {
 
 int Nodes::bind(Socket& socket, int descriptor, Endpoint local) {
   if (socket.local.port != 0) return EINVAL;
-  if (!is_local(socket.node, local.address)) return EADDRNOTAVAIL;
+  if (!is_local(socket.node, local.address) && socket.option(IPPROTO_IP, IP_TRANSPARENT) == 0) return EADDRNOTAVAIL;
   if (local.port == 0) local.port = free_port(socket.node);
   std::vector<Socket*>& bound = bound_to(socket.node, local.port);
   std::vector<Socket*>& accepted = nodes_[socket.node].accepted[local.port];
