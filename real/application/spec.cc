@@ -182,8 +182,11 @@ const OptionTable& service_options() {
   static const OptionTable table(
       "a service",
       {option("command", &S::command, "The program and its arguments. Under root, it runs as the user `nobody`."),
-       option("port", &S::port,
-              "The port on which it listens. Other nodes reach it there as `localhost` and by its name."),
+       option("count", &S::count,
+              "The members of a cluster, which start together. They are the nodes NAME-1, NAME-2 and so on."),
+       option(
+           "port", &S::port,
+           "The port on which it listens. Other nodes also reach that one as `localhost`, and all ports by its name."),
        option("env", &S::env, "Further environment variables, each as NAME=VALUE."),
        option("ready", &S::ready,
               "Text that it prints when it is ready. By default, it is ready when its port accepts."),

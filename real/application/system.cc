@@ -95,7 +95,7 @@ class ApplicationSystem final : public System, public scenarios::SyntaxExtension
     for (const ProgramSpec& program : spec.programs)
       for (const NodeId node : roster.nodes_of(program.name)) roster.groups["workers"].push_back(node);
     if (spec.flink.given()) add_flink_nodes(spec.flink.facts, roster);
-    for (const ServiceSpec& service : spec.services) roster.add({service.name});
+    for (const ServiceSpec& service : spec.services) roster.add({service.name, service.count});
     roster.add({"client", 1, true}).add({"console", 1, true, true});
     if (!spec.setup.command.empty()) roster.add({spec.setup.name, 1, true, true});
     for (const InputSpec& input : spec.inputs)

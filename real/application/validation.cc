@@ -160,8 +160,23 @@ class SpecReview {
       add(path, "the service needs a `port` from 1 to 65535");
     if (service.status < 200 || service.status > 599)
       add({"services", service.name, "status"}, "status must be from 200 to 599");
+    check_cluster(service);
     check_pairs({"services", service.name, "env"}, service.env);
     check_addresses({"services", service.name, "addresses"}, service.addresses, aliases_of(service));
+  }
+
+  void check_cluster(const ServiceSpec& service) {
+    const Path path{"services", service.name, "count"};
+    check_count(path, service.count);
+    if (service.count < 2) return;
+    if (service.command.empty()) add(path, "only a service with a `command` can have several members");
+    for (uint32_t member = 1; member <= std::min(service.count, kMostInstances); ++member)
+      if (const std::string node = fmt::format("{}-{}", service.name, member);
+          std::ranges::count(spec_.services, node, &ServiceSpec::name) +
+              std::ranges::count(spec_.programs, node, &ProgramSpec::name) !=
+          0)
+        add(path, fmt::format("'{}' would name both a member of {} and another server", node, service.name),
+            "rename one of them");
   }
 
   void check_output(const OutputSpec& output) {

@@ -29,6 +29,13 @@ Tcp::endpoint socket_address(const Endpoint& endpoint) {
   return {asio::ip::make_address_v4(endpoint.address), endpoint.port};
 }
 
+/// Lets the socket use the address of a node outside that node.
+template <class Handle>
+void make_transparent(Handle& socket) {
+  const int on = 1;
+  ::setsockopt(socket.native_handle(), IPPROTO_IP, IP_TRANSPARENT, &on, sizeof on);
+}
+
 class HostSocket final : public Socket, public std::enable_shared_from_this<HostSocket> {
  public:
   explicit HostSocket(Tcp::socket socket) : socket_(std::move(socket)) {
@@ -145,7 +152,9 @@ void HostLoop::watch(const io::Descriptor& pipe, std::function<void()> readable)
 Result<std::unique_ptr<Listener>> HostLoop::listen(const Endpoint& own, Accepted accepted) {
   Tcp::acceptor acceptor(state_->context);
   SocketError error;
-  network_.within(own.node, [&] { acceptor.open(Tcp::v4(), error); });
+  const auto open = [&] { acceptor.open(Tcp::v4(), error); };
+  own.node == kNoNode ? open() : network_.within(own.node, open);
+  if (!error && own.node == kNoNode) make_transparent(acceptor);
   if (!error) acceptor.set_option(Tcp::acceptor::reuse_address(true), error);
   if (!error) acceptor.bind(socket_address(own), error);
   if (!error) acceptor.listen(asio::socket_base::max_listen_connections, error);
@@ -157,7 +166,12 @@ Result<std::unique_ptr<Listener>> HostLoop::listen(const Endpoint& own, Accepted
 
 void HostLoop::connect(const Endpoint& server, std::function<void(const SocketPointer&)> connected) {
   const auto socket = std::make_shared<Tcp::socket>(state_->context);
-  if (server.node != kNoNode) network_.within(server.node, [&] { socket->open(Tcp::v4()); });
+  const auto open = [&] { socket->open(Tcp::v4()); };
+  server.node == kNoNode ? open() : network_.within(server.node, open);
+  if (!server.source.empty()) {
+    make_transparent(*socket);
+    socket->bind({asio::ip::make_address_v4(server.source), 0});
+  }
   socket->async_connect(socket_address(server), [socket, connected = std::move(connected)](SocketError error) {
     connected(error ? nullptr : std::make_shared<HostSocket>(std::move(*socket)));
   });

@@ -1,4 +1,5 @@
 // iproute2 configures the network. A cut is a blackhole rule, and a limit is an HTB class on the way to the receiver.
+// An intercepted packet is routed to a table in which every address is local, as for a transparent proxy.
 #include "real/host/network.h"
 
 #include <arpa/inet.h>
@@ -21,6 +22,9 @@ namespace wavetank::real {
 namespace {
 
 constexpr std::string_view kPurpose = "a private network";
+/// The ports from which a new namespace numbers its outgoing connections.
+constexpr uint16_t kFirstEphemeralPort = 32768;
+constexpr uint16_t kLastEphemeralPort = 60999;
 
 /// `commands` contain nothing that a user wrote, except for a valid IP address.
 void run_iproute(std::string_view tool, const std::string& commands, std::string_view purpose) {
@@ -47,6 +51,14 @@ void remove_earlier_network() {
     return true;
   });
   run_iproute("ip", "address flush dev lo scope global\n", kPurpose);
+}
+
+/// Delivers the packets to and from these TCP ports of a node to the router's own sockets. Cuts take precedence.
+std::string diversion_commands(const std::string& address, uint16_t first_port, uint16_t last_port) {
+  return fmt::format(
+      "rule add pref 300 to {0} ipproto 6 dport {1}-{2} lookup 100\n"
+      "rule add pref 300 from {0} ipproto 6 sport {1}-{2} lookup 100\n",
+      address, first_port, last_port);
 }
 
 std::string tcp_sockets() {
@@ -150,6 +162,38 @@ std::string HostNetwork::add_alias(const std::string& host) {
   hosts_[host] = address;
   write_hosts();
   return address;
+}
+
+bool HostNetwork::add_name(const std::string& host, const std::string& address) {
+  if (!sandbox_.isolated || !hosts_.try_emplace(host, address).second) return false;
+  write_hosts();
+  return true;
+}
+
+std::string HostNetwork::outer_address_of(NodeId node) { return fmt::format("{}.{}.1", prefix_, node); }
+
+/// The router cannot tell a reply to the node's own connection from a request to an ephemeral port, so those pass.
+/// Rules that select ports need Linux 4.17.
+bool HostNetwork::intercept(NodeId node, uint16_t port) {
+  if (!sandbox_.isolated) return false;
+  const std::string address = address_of(node);
+  if (!intercepted_.contains(node)) {
+    std::string commands = diversion_commands(address, 1, kFirstEphemeralPort - 1) +
+                           diversion_commands(address, kLastEphemeralPort + 1, UINT16_MAX - 1);
+    // The kernel refuses a connection only with one of its own addresses, but must still forward other packets to it.
+    commands += fmt::format("address add {0}/32 dev lo noprefixroute\nroute delete local {0} table local\n", address);
+    if (intercepted_.empty())
+      commands += "rule add pref 200 iif lo lookup main\nroute add local default dev lo table 100\n";
+    const auto divert = [&] {
+      run_iproute("ip", commands, kPurpose);
+      return true;
+    };
+    if (!unless_abandoned(divert)) return false;
+  }
+  std::set<uint16_t>& included = intercepted_[node];
+  if (port >= kFirstEphemeralPort && port <= kLastEphemeralPort && included.insert(port).second)
+    run_iproute("ip", diversion_commands(address, port, port), kPurpose);
+  return true;
 }
 
 /// Applies `verb` to the cuts of `limits` that `except` lacks.

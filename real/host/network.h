@@ -29,6 +29,9 @@ class HostNetwork : public Network {
   std::string address_of(NodeId node) const final;
   std::string hidden_address_of(NodeId node) const override;
   std::string add_alias(const std::string& host) override;
+  bool add_name(const std::string& host, const std::string& address) final;
+  std::string outer_address_of(NodeId node) override;
+  bool intercept(NodeId node, uint16_t port) override;
   void limit(const LinkLimits& limits, std::string_view purpose) override;
   bool is_connected(NodeId from, NodeId to) const override;
   std::set<uint16_t> listening_ports(NodeId node) const override;
@@ -53,6 +56,7 @@ class HostNetwork : public Network {
   io::Descriptor range_lock_;
   io::Descriptor router_;
   std::vector<io::Descriptor> nodes_;
+  std::map<NodeId, std::set<uint16_t>> intercepted_;  // with the ephemeral ports that are included
   LinkLimits limits_;
 };
 

@@ -25,6 +25,18 @@ std::string VirtualNetwork::add_alias(const std::string& host) {
   return address;
 }
 
+std::string VirtualNetwork::outer_address_of(NodeId node) {
+  std::string address = HostNetwork::outer_address_of(node);
+  require(supervisor::add_address(address), "give the driver an address");
+  return address;
+}
+
+/// Of the nodes that share an address, the others reach the one that got its first address first, which is the driver.
+bool VirtualNetwork::intercept(NodeId node, uint16_t /*port*/) {
+  require(supervisor::add_address(address_of(node)), "give the driver the address of a node");
+  return true;
+}
+
 void VirtualNetwork::limit(const LinkLimits& limits, std::string_view /*purpose*/) {
   const auto set = [&](std::pair<NodeId, NodeId> link, uint64_t rate) {
     require(supervisor::limit_link(address_of(link.first), address_of(link.second), rate), "limit a virtual link");

@@ -12,6 +12,9 @@ class VirtualNetwork final : public HostNetwork {
   VirtualNetwork(const Sandbox& sandbox, const Roster& roster);
 
   std::string add_alias(const std::string& host) override;
+  std::string outer_address_of(NodeId node) override;
+  bool intercept(NodeId node, uint16_t port) override;
+  NodeId behind_interception(NodeId node) const override { return node; }
   void limit(const LinkLimits& limits, std::string_view purpose) override;
 
  private:

@@ -169,7 +169,14 @@ void Relay::accept(Entrance& entrance, const SocketPointer& socket, const Endpoi
   const uint32_t number = ++opened_;
   connections_[number] = std::make_unique<Connection>(
       Connection{*this, number, {client, socket}, {server->node}, entrance.route.protocol()});
-  sockets_.connect(*server, [&connection = *connections_[number]](const SocketPointer& connected) {
+  connect(*connections_[number], entrance.route.ways ? entrance.route.ways(*server, client) : std::vector{*server});
+}
+
+void Relay::connect(Connection& connection, std::vector<Endpoint> ways) {
+  const Endpoint first = ways.front();
+  ways.erase(ways.begin());
+  sockets_.connect(first, [this, &connection, others = std::move(ways)](const SocketPointer& connected) {
+    if (!connected && !others.empty()) return connect(connection, others);
     if (!connected) {
       connection.reset();
       return connection.close();

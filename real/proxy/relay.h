@@ -21,6 +21,8 @@ struct Route {
   std::vector<Endpoint> servers;  ///< a connection goes to the next one that is available
   std::function<std::unique_ptr<Protocol>()> protocol;
   bool local = false;  ///< only the entrance's own node can reach it
+  /// The endpoints at which a client's connection to one of `servers` is tried, in this order. Null: only that one.
+  std::function<std::vector<Endpoint>(const Endpoint& server, NodeId client)> ways = {};
 };
 
 class RelayRules {
@@ -69,6 +71,7 @@ class Relay {
   const Endpoint* choose_server(Entrance& entrance) const;
   void open_or_close(Entrance& entrance);
   void accept(Entrance& entrance, const SocketPointer& socket, const Endpoint& peer);
+  void connect(Connection& connection, std::vector<Endpoint> ways);
 
   Loop& loop_;
   Sockets& sockets_;

@@ -147,9 +147,11 @@ void ProcessCluster::power_off(NodeId node) {
   apply_limits();
   if (world_.machines != nullptr) world_.machines->power_off(node);
   kill(node);
-  // Wavetank's own query would wait for as long as the node stays down.
-  for (NodeId other = 0; other < specs_.size(); ++other)
-    if (specs_[other].role == "console") relay_.reset_between(node, other);
+}
+
+/// Wavetank's own query to a store still fails at once. It would otherwise wait for as long as the node stays down.
+bool ProcessCluster::silences(NodeId node, NodeId peer) const {
+  return nodes_[node].silent && (specs_[peer].role != "console" || specs_[node].role == "broker");
 }
 
 VirtualMachines& ProcessCluster::machines() const {
@@ -217,7 +219,7 @@ void ProcessCluster::apply_limits() {
   for (NodeId from = 0; from < nodes_.size(); ++from)
     for (NodeId to = 0; to < nodes_.size(); ++to) {
       if (from == to) continue;
-      if (nodes_[from].silent || nodes_[to].silent) limits[{from, to}] = {};
+      if (silences(from, to) || silences(to, from)) limits[{from, to}] = {};
       for (const faults::LinkRule* rule : rules_) {
         const std::optional<faults::LinkLimit> limit = rule->limit();
         if (!limit || !rule->covers(from, to)) continue;

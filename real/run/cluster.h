@@ -158,6 +158,7 @@ class ProcessCluster final : public Cluster, private RelayRules {
   void signal(NodeId node, NodeProcess::Signal signal);
   void note_exit(NodeId node, const ProcessEnding& ending);
   VirtualMachines& machines() const;
+  bool silences(NodeId node, NodeId peer) const;
   void apply_limits();
   void look_for_traffic();
 

@@ -17,8 +17,8 @@ namespace {
 Setup setup_for(const Experiment& experiment, const RealOptions& options) {
   Setup setup = experiment.setup();
   for (RoleSetup& role : setup.roles)
-    role.relayed = (options.relay_services || names_service_steps(experiment.scenario().faults)) && role.port == 0 &&
-                   role.is_service();
+    role.relayed |= (options.relay_services || names_service_steps(experiment.scenario().faults)) && role.port == 0 &&
+                    role.is_service() && !role.command.arguments.empty();
   // Idle threads and the controller's empty records cost CPU time in every virtual second. Later lines take precedence.
   if (options.deterministic)
     setup.kafka.properties.insert(0, "num.network.threads=1\nnum.io.threads=2\nmetadata.max.idle.interval.ms=0\n");

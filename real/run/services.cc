@@ -1,7 +1,8 @@
-// Every address that the application uses for Kafka or a service is an entrance of the relay.
+// All nodes of a role start together, so the members of a cluster may wait for each other before they are ready.
 #include "real/run/services.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -26,12 +27,24 @@ std::string missing_topic_remark(const Site& site) {
 
 bool is_kafka_server(const NodePlace& node) { return node.role == "broker" || node.role == "controller"; }
 
+std::vector<std::string> variables_of(const NodePlace& node, const Site& site) {
+  std::vector<std::string> variables = site.variables();
+  if (const RoleSetup* const role = site.setup.role_of(node.id); role == nullptr || !role->relayed) return variables;
+  std::vector<std::string> members;
+  for (const NodeId member : site.setup.roster.nodes_of(node.role))
+    members.push_back(site.setup.roster.nodes[member].name);
+  variables.push_back(fmt::format("WAVETANK_MEMBERS={}", fmt::join(members, ",")));
+  variables.push_back(fmt::format("WAVETANK_MEMBER_NUMBER={}", node.index + 1));
+  return variables;
+}
+
 }  // namespace
 
 Services::Services(Site& site) : site_(site) {
   check_access();
   add_processes();
-  add_routes();
+  if (!site.world.sandbox.isolated) check_ports();
+  routes_.emplace(site);
 }
 
 /// Root has no special rights in a user namespace, so it cannot enter the private folder of another user.
@@ -54,62 +67,16 @@ void Services::add_processes() {
     if (is_kafka_server(node))
       site_.cluster.add_process(node, site_.kafka.command(node, site_.world.sandbox), {});
     else
-      site_.cluster.add_process(node, role != nullptr ? role->command : Command(), site_.variables());
+      site_.cluster.add_process(node, role != nullptr ? role->command : Command(), variables_of(node, site_));
   }
 }
 
-void Services::add_routes() {
-  const Roster& roster = site_.setup.roster;
-  Route kafka{.protocol = [this] { return site_.world.kafka.protocol(); }};
-  for (const NodeId broker : roster.nodes_of("broker")) {
-    const Endpoint server{broker, site_.world.network.hidden_address_of(broker), kProxiedPort};
-    site_.cluster.add_route({{broker, site_.world.network.address_of(broker), kProxyPort}, {server}, kafka.protocol});
-    kafka.servers.push_back(server);
-  }
-  add_aliases(site_.setup.kafka.aliases, kafka);
-  for (const RoleSetup& role : site_.setup.roles) {
-    if (role.port == 0) continue;
-    const NodeId node = roster.nodes_of(role.role).front();
-    // The application must not reach a server that the user has running for another purpose.
-    if (!site_.world.sandbox.isolated && !role.http && is_in_use(node, role.port))
+/// The application must not reach a server that the user has running for another purpose.
+void Services::check_ports() {
+  for (const RoleSetup& role : site_.setup.roles)
+    if (role.port != 0 && !role.http && is_in_use(site_.setup.roster.nodes_of(role.role).front(), role.port))
       abandon(fmt::format("the port {} of {} is in use on this machine", role.port, role.role),
               "stop that server, or give the service another port");
-    Route route{.protocol = [] { return std::make_unique<TurnProtocol>(); }};
-    for (const NodeId each : roster.nodes_of(role.role))
-      route.servers.push_back({each, role.http ? site_.world.network.hidden_address_of(each) : "127.0.0.1", role.port});
-    if (site_.world.sandbox.isolated || role.http) add_aliases(role.aliases, route);
-  }
-}
-
-/// Without namespaces, all nodes share one entrance, and only loopback addresses are ours.
-void Services::add_aliases(const std::vector<Alias>& aliases, const Route& route) {
-  for (const Alias& alias : aliases) {
-    if (!site_.world.sandbox.isolated && alias.host != "localhost" && !alias.host.starts_with("127.")) continue;
-    const std::string address = site_.world.network.add_alias(alias.host);
-    for (const NodePlace& node : site_.setup.roster.nodes) {
-      const RoleSetup* const role = site_.setup.role_of(node.id);
-      if (role != nullptr ? role->port == alias.port || role->http : node.role != "console" && node.role != "client")
-        continue;
-      site_.cluster.add_route({{node.id, address, alias.port}, route.servers, route.protocol, true});
-      if (!site_.world.sandbox.isolated) break;
-    }
-  }
-}
-
-/// Every other node gets the server's address as one of its own, so the application reaches the relay there.
-void Services::relay_ports_of(const RoleSetup& role) {
-  for (const NodeId server : site_.setup.roster.nodes_of(role.role)) {
-    const std::set<uint16_t> ports = site_.world.network.listening_ports(server);
-    if (ports.empty()) continue;
-    const std::string address = site_.world.network.add_alias(site_.world.network.address_of(server));
-    for (const NodePlace& node : site_.setup.roster.nodes)
-      for (const uint16_t port : ports)
-        if (node.id != server)
-          site_.cluster.add_route({{node.id, address, port},
-                                   {{server, address, port}},
-                                   [] { return std::make_unique<TurnProtocol>(); },
-                                   true});
-  }
 }
 
 std::vector<TopicPartition> Services::partitions(bool only_inputs) const {
@@ -164,7 +131,7 @@ void Services::start_application() {
     for (const NodeId node : setup.roster.nodes_of(role.role)) site_.cluster.start(node);
     if (!role.is_program() || !setup.backlog) wait_for(subject, setup.ready_within, [&] { return unready(role); });
     if (role.once) site_.cluster.retire(setup.roster.nodes_of(role.role).front());
-    if (role.relayed && site_.world.sandbox.isolated) relay_ports_of(role);
+    routes_->learn_ports(role);
   }
   std::vector<TopicPartition> inputs = partitions(true);
   std::erase_if(inputs, [&](const TopicPartition& each) {
@@ -209,6 +176,7 @@ void Services::supervise(bool after_fault) {
       site_.cluster.launch(node.id);
     }
   }
+  routes_->poll();
   create_requested_topics();
 }
 
@@ -231,11 +199,15 @@ void Services::probe_port(NodeId node) {
   Time& next = next_probes_[node];
   if (now >= next) {
     next = now + kReadinessPoll;
-    site_.world.sockets.connect({node, "127.0.0.1", site_.setup.role_of(node)->port},
-                                [this, node](const SocketPointer& socket) {
-                                  if (socket && awaits_port(node))
-                                    site_.recorder.add({site_.now(), node, ProcessEvent::Kind::kReady});
-                                });
+    const uint16_t port = site_.setup.role_of(node)->port;
+    const auto note_ready = [this, node](const SocketPointer& socket) {
+      if (socket && awaits_port(node)) site_.recorder.add({site_.now(), node, ProcessEvent::Kind::kReady});
+    };
+    // A member of a cluster may listen only on the address of its name.
+    site_.world.sockets.connect({node, "127.0.0.1", port}, [this, node, port, note_ready](const SocketPointer& socket) {
+      if (socket || !site_.setup.role_of(node)->relayed) return note_ready(socket);
+      site_.world.sockets.connect({node, site_.world.network.address_of(node), port}, note_ready);
+    });
   }
   site_.wake_at(site_.now() + (next - now));
 }

@@ -7,7 +7,7 @@
 #include <set>
 
 #include "real/progress/obstacles.h"
-#include "real/run/site.h"
+#include "real/run/routes.h"
 
 namespace wavetank::real {
 
@@ -27,9 +27,7 @@ class Services {
  private:
   void check_access() const;
   void add_processes();
-  void add_routes();
-  void add_aliases(const std::vector<Alias>& aliases, const Route& route);
-  void relay_ports_of(const RoleSetup& role);
+  void check_ports();
   bool is_in_use(NodeId node, uint16_t port);
   bool awaits_port(NodeId node) const;
   void probe_port(NodeId node);
@@ -39,6 +37,7 @@ class Services {
   void wait_for(const std::string& subject, Duration limit, const std::function<std::optional<Obstacle>()>& obstacle);
 
   Site& site_;
+  std::optional<Routes> routes_;     // once the processes exist
   std::map<NodeId, Time> restarts_;  // when each is due
   std::set<std::string> requested_topics_;
   std::map<NodeId, Time> next_probes_;  // by the loop's clock

@@ -37,7 +37,7 @@ struct RoleSetup {
   std::vector<Alias> aliases = {};
   std::optional<HttpSetup> http = {};  ///< in place of the command
   bool may_finish = false;             ///< exit code 0 ends its work
-  bool relayed = false;                ///< the relay takes over the ports that it listens on once it is ready
+  bool relayed = false;                ///< other nodes reach all its ports through the relay
   bool in_pipeline = false;            ///< as in RecordedNode
   bool passive = false;                ///< likewise
   bool once = false;                   ///< it must exit with 0 before the next role starts, and never runs again

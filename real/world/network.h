@@ -27,6 +27,17 @@ class Network {
   /// Makes a host name or an IPv4 address local to every node, and returns the address at which to listen for it.
   virtual std::string add_alias(const std::string& host) = 0;
 
+  /// Makes `host` a name of `address`. False if the name is taken, or if the network has no names.
+  virtual bool add_name(const std::string& /*host*/, const std::string& /*address*/) { return false; }
+  /// An address that belongs to no node, at which all nodes reach a listener outside them. Each node has another one.
+  virtual std::string outer_address_of(NodeId /*node*/) { return {}; }
+  /// From now on, the TCP connections of other nodes to this one go to listeners outside all nodes, and are refused if
+  /// there is none. That may leave out ports from which the system numbers outgoing connections, except `port`. False
+  /// if the system cannot do it.
+  virtual bool intercept(NodeId /*node*/, uint16_t /*port*/) { return false; }
+  /// The Endpoint::node from which an intercepted node is still reached, with another node's address as the source.
+  virtual NodeId behind_interception(NodeId /*node*/) const { return kNoNode; }
+
   /// Replaces all limits. An error says that `purpose` is impossible.
   virtual void limit(const LinkLimits& limits, std::string_view purpose) = 0;
   /// Whether `from` has a TCP connection with `to`, or tries to open one.

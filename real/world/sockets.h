@@ -15,6 +15,7 @@ struct Endpoint {
   NodeId node = kNoNode;  ///< the node in which the address is used; kNoNode: outside all nodes
   std::string address;
   uint16_t port = 0;
+  std::string source = {};  ///< the address from which a connection to it seems to come; "": its node's own
 };
 
 /// One end of a connection, with at most one read and one write pending. It closes when it has neither an owner nor a
