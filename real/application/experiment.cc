@@ -80,7 +80,12 @@ class ApplicationExperiment final : public Experiment {
                           "use localhost");
     };
     refuse_names("kafka.addresses", spec_.kafka.addresses);
-    for (const ServiceSpec& service : spec_.services) refuse_names("services." + service.name, service.addresses);
+    for (const ServiceSpec& service : spec_.services) {
+      refuse_names("services." + service.name, service.addresses);
+      if (!isolated && service.count > 1)
+        problems.refuse("services." + service.name, "the members of a cluster need networks of their own",
+                        "remove --no-isolation");
+    }
     for (const ProgramSpec& program : spec_.all_programs()) {
       const std::string key = spec_.programs.empty() ? "workers" : "programs." + program.name;
       refuse_names(key, program.addresses);
@@ -119,6 +124,7 @@ class ApplicationExperiment final : public Experiment {
                                                            static_cast<uint16_t>(service.port),
                                                            aliases_of(service)});
       if (service.command.empty()) role.http = {service.status, service.reply};
+      role.relayed = !role.http;
     }
     add_programs(setup);
     if (spec_.flink.given()) add_flink_roles(spec_.flink, spec_.directory, scenario().faults, setup);
