@@ -121,6 +121,9 @@ const OptionTable& input_options() {
               "Run this program for each record, which it reads from its standard input. Exit code 0 acknowledges it."),
        option("timeout", &I::timeout, "How long a request or the command may take before its outcome is unknown."),
        option("preload", &I::preload, "Send all records before those of the other inputs, as a table for a join."),
+       option("duplicate", &I::duplicate,
+              "The share of the records that is sent twice, as by an upstream retry, to test that the application "
+              "removes duplicates. The fault-free runs and the search send each record once."),
        option("rate", &I::rate,
               "How fast the records are sent. By default they take 10s, or several checkpoints of a Flink job, at up "
               "to 1000/s.")});

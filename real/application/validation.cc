@@ -144,6 +144,16 @@ class SpecReview {
       add({"inputs", input.name, "partitions"}, fmt::format("partitions must be at most {}", kMostPartitions));
     if (input.records > kMostSentRecords) add({"inputs", input.name, "records"}, "records must be at most 10M");
     if (input.rate && input.rate->per_hour == 0) add({"inputs", input.name, "rate"}, "rate must be above 0/s");
+    if (input.duplicate > Probability::never()) check_duplicates(input);
+  }
+
+  void check_duplicates(const InputSpec& input) {
+    const Path path{"inputs", input.name, "duplicate"};
+    if (input.preload) add(path, "a preloaded input is sent before any fault, so it cannot have `duplicate`");
+    if (spec_.guarantee != "exactly_once" &&
+        std::ranges::count(spec_.outputs, "exactly_once", &OutputSpec::guarantee) == 0)
+      add(path, "`duplicate` needs an output that must be exactly once, because at-least-once allows a second result",
+          "give the output from which the application removes duplicates `guarantee: exactly_once`");
   }
 
   void check_service(const ServiceSpec& service) {

@@ -12,6 +12,7 @@ class ApplicationVariations final : public Variations {
   void remove_limits(scenarios::Scenario& scenario) const override {
     application_of(scenario)->output_gap.reset();
     application_of(scenario)->latency = {};
+    for (InputSpec& input : application_of(scenario)->inputs) input.duplicate = Probability::never();
   }
 
   void set_shape(scenarios::Scenario& scenario, uint32_t workers, uint32_t brokers) const override {

@@ -31,13 +31,9 @@ Record prepared_record(const Experiment& experiment, uint64_t seed, const RealOp
                  .parallel_runs = options.parallel_runs,
                  .strict = options.strict}};
   experiment.prepare(record);
+  // At-least-once allows a second result for a record that was sent twice.
+  if (!experiment.duplicated_inputs().empty()) record.header.strict.without_duplicates.clear();
   return record;
-}
-
-std::unique_ptr<InputSource> open_input(const Experiment& experiment, uint64_t seed) {
-  Result<std::unique_ptr<InputSource>> source = experiment.input(seed);
-  if (!source) abandon(source.error().message, source.error().hint);
-  return std::move(*source);
 }
 
 }  // namespace
@@ -49,7 +45,7 @@ Deployment::Deployment(const Experiment& experiment, uint64_t seed, const RealOp
       site_(world, setup_, options.kafka, prepared_record(experiment, seed, options),
             experiment.scenario().system.kind().vocabulary),
       services_(site_),
-      input_(site_, open_input(experiment, seed), options.burst),
+      input_(site_, experiment, options.burst),
       outputs_(experiment.other_outputs(site_)) {
   site_.tasks.emplace_back([this] {
     services_.supervise(any_fault_started());
@@ -101,6 +97,7 @@ void Deployment::copy_ledger(const std::vector<faults::LedgerEntry>& ledger, siz
     if (ledger[i].ended && !own.ended) site_.annotate(kNoNode, fmt::format("fault {} ended", ledger[i].id));
     own = ledger[i];
   }
+  std::ranges::move(input_.duplicates().ledger(), std::back_inserter(known));
 }
 
 bool Deployment::any_fault_started() {
@@ -196,6 +193,7 @@ void Deployment::read_back(bool followed) {
 
 Record Deployment::snapshot() {
   Record copy = site_.recorder.record();
+  input_.duplicates().merge_copies(copy);
   copy.ending.ended = site_.now();
   copy.header.longest_stall = site_.longest_stall;
   copy.logs = site_.cluster.logs();

@@ -28,7 +28,8 @@ class Deployment {
   /// Makes this moment time 0.
   void begin_input();
 
-  /// Writes `ledger` into the record from its entry `first` on, and notes in the logs what has changed.
+  /// Writes `ledger` into the record from its entry `first` on, and notes in the logs what has changed. The entries of
+  /// duplicated inputs follow it.
   void copy_ledger(const std::vector<faults::LedgerEntry>& ledger, size_t first);
   bool any_fault_started();
 

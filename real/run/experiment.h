@@ -8,6 +8,7 @@
 
 #include "real/judge/output_judge.h"
 #include "real/progress/activity.h"
+#include "real/run/duplicates.h"
 #include "real/run/setup.h"
 #include "scenarios/text/problem.h"
 
@@ -49,6 +50,8 @@ class Experiment : public OutputJudge {
   virtual std::vector<scenarios::Problem> problems(bool isolated) const = 0;
   virtual Setup setup() const = 0;
   virtual Result<std::unique_ptr<InputSource>> input(uint64_t seed) const = 0;
+  /// The inputs of which a share is sent twice.
+  virtual std::vector<DuplicatedInput> duplicated_inputs() const { return {}; }
   /// The topics that hold results, as far as `activity` shows them.
   virtual std::set<std::string> output_topics(const Activity& activity) const = 0;
   /// The outputs that are not topics. `site` outlives them.

@@ -17,6 +17,12 @@ bool is_idempotent(const ClientProperties& producer) {
   return found != producer.end() && found->second == "true";
 }
 
+std::unique_ptr<InputSource> open_input(const Experiment& experiment, uint64_t seed) {
+  Result<std::unique_ptr<InputSource>> source = experiment.input(seed);
+  if (!source) abandon(source.error().message, source.error().hint);
+  return std::move(*source);
+}
+
 }  // namespace
 
 int64_t offset_after_predecessor(const std::vector<InputEntry>& input, size_t index) {
@@ -27,6 +33,12 @@ int64_t offset_after_predecessor(const std::vector<InputEntry>& input, size_t in
   }
   return 0;
 }
+
+InputFeeder::InputFeeder(Site& site, const Experiment& experiment, bool burst)
+    : site_(site),
+      source_(open_input(experiment, site.recorder.record().header.seed)),
+      duplicates_(experiment.duplicated_inputs(), site.recorder.record().header.seed),
+      burst_(burst) {}
 
 void InputFeeder::connect() {
   site_.world.network.within(site_.setup.roster.nodes_of("client").at(0), [&] {
@@ -82,7 +94,7 @@ void InputFeeder::poll() {
   if (producer_) take_deliveries();
   if (application_ready_) requests_.poll();
   if (is_exhausted()) return;
-  const Duration ahead = std::min(source_->next_due(), last_due()) - schedule_time();
+  const Duration ahead = std::min(next_due(), last_due()) - schedule_time();
   if (ahead > 0_s && (speed_ == 0 || !site_.input_began)) return;
   const Duration sleep{ahead > 0_s ? static_cast<int64_t>(static_cast<double>(ahead.ns) / speed_) : 0};
   site_.wake_at(site_.now() + std::max(sleep, kShortestInputSleep));
@@ -95,19 +107,30 @@ void InputFeeder::send_due_records() {
       site_.input_began ? record.header.began_unix_ms : site_.world.loop.unix_ms() - (now - Time{}) / 1_ms;
   const Time reached = schedule_time();
   const bool on_schedule = speed_since_ == Time{} && speed_ == 1;
-  for (size_t sent = 0; sent < kRecordsPerStep && std::min(source_->next_due(), last_due()) <= reached;
-       ++sent, source_->advance()) {
-    if (source_->next_due() == Time::never()) break;
-    const InputRecord next = source_->peek(began_ms, now);
-    InputEntry entry{.topic = next.topic,
-                     .due = site_.setup.backlog ? Time{}
-                            : on_schedule       ? source_->next_due()
-                                                : now,
-                     .sent = now,
-                     .event_time_ms = next.event_time_ms};
-    if (!requests_.take(next, entry) && !producer_->send(next, record.input.size())) break;
-    record.input.push_back(std::move(entry));
+  const auto due_at = [&](Time planned) { return site_.setup.backlog ? Time{} : on_schedule ? planned : now; };
+  for (size_t sent = 0; sent < kRecordsPerStep; ++sent) {
+    const Time due = source_->next_due();
+    std::optional<InputRecord> next;
+    if (due != Time::never() && std::min(due, last_due()) <= reached) next = source_->peek(began_ms, now);
+    const size_t index = record.input.size();
+    if (const Duplicates::Copy* const copy = duplicates_.next_copy(reached, next ? &*next : nullptr)) {
+      if (!send(copy->record, due_at(now), now)) return;
+      duplicates_.note_sent(*copy, index, site_.input_began ? now : Time{});
+      continue;
+    }
+    if (!next || !send(*next, due_at(due), now)) return;
+    duplicates_.note_original(*next, index, due, last_due());
+    source_->advance();
   }
+}
+
+/// False if the producer's buffer is full.
+bool InputFeeder::send(const InputRecord& next, Time due, Time now) {
+  std::vector<InputEntry>& input = site_.recorder.record().input;
+  InputEntry entry{.topic = next.topic, .due = due, .sent = now, .event_time_ms = next.event_time_ms};
+  if (!requests_.take(next, entry) && !producer_->send(next, input.size())) return false;
+  input.push_back(std::move(entry));
+  return true;
 }
 
 void InputFeeder::take_deliveries() {

@@ -1,6 +1,7 @@
 // InputFeeder: sends each input record when it is due, and records its acknowledgement.
 #pragma once
 
+#include <algorithm>
 #include <memory>
 #include <vector>
 
@@ -15,8 +16,7 @@ int64_t offset_after_predecessor(const std::vector<InputEntry>& input, size_t in
 class InputFeeder {
  public:
   /// With `burst`, the second half of the input is sent at once. `site` must outlive the feeder.
-  InputFeeder(Site& site, std::unique_ptr<InputSource> source, bool burst)
-      : site_(site), source_(std::move(source)), burst_(burst) {}
+  InputFeeder(Site& site, const Experiment& experiment, bool burst);
 
   /// When the topics exist. A run without Kafka does not call it.
   void connect();
@@ -27,6 +27,7 @@ class InputFeeder {
   /// When it is ready: sends the preloaded requests, and waits until it has worked off all preloaded input.
   void finish_preloading();
   const RequestSender& requests() const { return requests_; }
+  const Duplicates& duplicates() const { return duplicates_; }
 
   /// From now on, the input's schedule runs this many times as fast as the clock; 0 stops it.
   void set_speed(double speed);
@@ -34,26 +35,27 @@ class InputFeeder {
   double progress() const {
     return static_cast<double>(schedule_time().ns) / static_cast<double>(source_->duration().ns);
   }
-  bool is_exhausted() const { return source_->next_due() == Time::never(); }
+  bool is_exhausted() const { return next_due() == Time::never(); }
 
   Duration duration() const { return site_.setup.backlog ? 0_s : source_->duration(); }
   /// When the last record is sent.
   Time last_due() const { return Time{} + duration() / (burst_ ? 2 : 1); }
   /// Every record that will come at the current speed was sent, and acknowledged or refused. Requests may
   /// still wait.
-  bool complete() const {
-    return (is_exhausted() || (speed_ == 0 && source_->next_due() > position_)) && is_producer_idle();
-  }
+  bool complete() const { return (is_exhausted() || (speed_ == 0 && next_due() > position_)) && is_producer_idle(); }
 
  private:
   bool is_producer_idle() const { return !producer_ || producer_->idle(); }
+  Time next_due() const { return std::min(source_->next_due(), duplicates_.next_due()); }
   Time schedule_time() const;
   bool preloads() const { return !site_.recorder.record().header.preloaded.empty(); }
   void send_due_records();
+  bool send(const InputRecord& next, Time due, Time now);
   void take_deliveries();
 
   Site& site_;
   std::unique_ptr<InputSource> source_;
+  Duplicates duplicates_;
   bool burst_;
   double speed_ = 1;
   Time position_;  // in the schedule, at `speed_since_`

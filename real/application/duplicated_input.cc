@@ -1,0 +1,122 @@
+// A record of a run has a copy only in its input's stream, directly after the original.
+#include "real/application/duplicated_input.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+
+#include "env/counted.h"
+#include "real/application/fields.h"
+#include "real/application/sample.h"
+#include "real/cause/known_patterns.h"
+
+namespace wavetank::real {
+namespace {
+
+using ValuesByColumn = std::map<std::string, std::set<std::string>>;
+
+ValuesByColumn values_by_column(const Stream& stream) {
+  ValuesByColumn columns;
+  for (const StoredRecord& each : stream.records)
+    for (const auto& [path, value] : split_value(each.decoded_value.value_or(each.value.value_or(""))))
+      columns[column_of(path)].insert(value.text);
+  return columns;
+}
+
+/// A column that has exactly the offsets of `input`, or some of them under a name that says so; "" if there is none.
+std::string column_with_offsets(const Stream& output, const OutputSpec& spec, const Stream& input) {
+  std::set<std::string> offsets;
+  for (const StoredRecord& each : input.records) offsets.insert(std::to_string(each.offset));
+  const ValuesByColumn copied = values_by_column(input);
+  for (const auto& entry : values_by_column(output)) {
+    const std::string& column = entry.first;
+    const std::set<std::string>& values = entry.second;
+    const auto covers = [&](const std::string& listed) { return is_within(column, listed); };
+    const auto is_source = [&](const auto& other) { return other.second == values; };
+    if (std::ranges::any_of(spec.ignore, covers) || std::ranges::any_of(spec.compare, covers) ||
+        std::ranges::any_of(copied, is_source))
+      continue;
+    if (values == offsets || (has_word(column, "offset") && std::ranges::includes(offsets, values))) return column;
+  }
+  return {};
+}
+
+}  // namespace
+
+std::vector<DuplicatedInput> duplicated_inputs_of(const ApplicationSpec& spec) {
+  std::vector<DuplicatedInput> all;
+  for (const InputSpec& input : spec.inputs)
+    if (input.duplicate > Probability::never())
+      all.push_back({input.name, read_sample(input).map(&Sample::size).value_or(0), input.duplicate});
+  return all;
+}
+
+std::vector<std::string> duplicate_descriptions(const scenarios::Scenario& scenario) {
+  std::vector<std::string> texts;
+  if (const ApplicationSpec* const spec = application_of(scenario))
+    for (const InputSpec& input : spec->inputs)
+      if (input.duplicate > Probability::never())
+        texts.push_back(fmt::format("{} of {} is sent twice", format_option(input.duplicate), input.name));
+  return texts;
+}
+
+Result<void> check_offsets_in_results(const ApplicationSpec& spec, const Record& fault_free) {
+  for (const InputSpec& input : spec.inputs) {
+    const Stream* const topic = fault_free.stream(input.name, true);
+    if (input.duplicate == Probability::never() || !input.is_topic() || topic == nullptr) continue;
+    for (const Stream& output : fault_free.streams) {
+      const OutputSpec own = spec.output(output.name);
+      if (output.kind == Stream::Kind::kInput || own.guarantee == "none") continue;
+      if (const std::string column = column_with_offsets(output, own, *topic); !column.empty())
+        return tl::unexpected(
+            Error{ErrorCode::kInvalid,
+                  fmt::format("the field `{}` of {} seems to hold offsets of {}, which `duplicate` shifts", column,
+                              output.name, input.name),
+                  fmt::format("give that output `ignore: [{0}]`, or `compare: [{0}]` if it is no offset", column)});
+    }
+  }
+  return {};
+}
+
+std::set<size_t> inputs_sent_twice(const Record& record) {
+  std::map<std::pair<TopicPartition, int64_t>, size_t> indices;
+  for (size_t i = 0; i < record.input.size(); ++i) indices[{partition_of(record.input[i]), record.input[i].offset}] = i;
+  std::set<size_t> originals;
+  for (const Stream& stream : record.streams)
+    for (const StoredRecord& each : stream.records) {
+      const TopicPartition partition{stream.name, each.partition};
+      if (stream.kind != Stream::Kind::kInput || indices.contains({partition, each.offset})) continue;
+      if (const auto original = indices.find({partition, each.offset - 1}); original != indices.end())
+        originals.insert(original->second);
+    }
+  return originals;
+}
+
+std::optional<scenarios::FailureCause> cause_in_duplicates(const Record& record, const Damage& damage) {
+  const std::vector<faults::LedgerEntry>& ledger = record.faults.ledger;
+  if (damage.results.empty() || std::ranges::count(ledger, kDuplicateFault, &faults::LedgerEntry::kind) == 0)
+    return std::nullopt;
+  const bool alone = std::ranges::all_of(
+      ledger, [](const faults::LedgerEntry& each) { return each.kind == kDuplicateFault || each.touched == 0; });
+  const std::set<size_t> twice = inputs_sent_twice(record);
+  const auto was_sent_twice = [&](size_t input) { return twice.contains(input); };
+  const auto is_explained = [&](const DamagedResult& result) {
+    // After another fault, a replay explains a wrong aggregate just as well.
+    if (result.kind == DamagedResult::Kind::kWrong) return alone;
+    return result.kind == DamagedResult::Kind::kDuplicated && (alone || result.inputs.size() == 1) &&
+           (result.inputs.empty() || std::ranges::any_of(result.inputs, was_sent_twice));
+  };
+  if (!std::ranges::all_of(damage.results, is_explained)) return std::nullopt;
+  const DamagedResult& first = damage.results.front();
+  const Calls calls(record);
+  Story story(calls, {});
+  story.say(fmt::format("Wavetank sent {} twice, as an upstream retry does.", quantity(twice.size(), "input record")));
+  if (first.inputs.size() == 1 && was_sent_twice(first.inputs.front()))
+    story.say(fmt::format("One of them was {}.", place_text(record.input[first.inputs.front()])));
+  story.say(fmt::format("The result `{}` in {} is {}.", first.text, first.output,
+                        first.kind == DamagedResult::Kind::kDuplicated ? "duplicated" : "wrong"));
+  return story.as(kKeptDuplicate);
+}
+
+}  // namespace wavetank::real

@@ -1,0 +1,28 @@
+// An input's `duplicate`: what a run sends twice, whether its results can be compared, and the cause of a failure.
+#pragma once
+
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "real/application/spec.h"
+#include "real/cause/damage.h"
+#include "real/run/duplicates.h"
+
+namespace wavetank::real {
+
+std::vector<DuplicatedInput> duplicated_inputs_of(const ApplicationSpec& spec);
+/// "10% of orders is sent twice" for each such input; empty for the scenario of a job.
+std::vector<std::string> duplicate_descriptions(const scenarios::Scenario& scenario);
+
+/// Fails if a result of the run `fault_free` seems to hold an offset of a duplicated topic. The copies shift those
+/// offsets, so a correct application would differ from its reference.
+Result<void> check_offsets_in_results(const ApplicationSpec& spec, const Record& fault_free);
+
+/// The indices into Record::input of the records that were sent twice.
+std::set<size_t> inputs_sent_twice(const Record& record);
+/// Nothing unless a record that was sent twice explains each damaged result.
+std::optional<scenarios::FailureCause> cause_in_duplicates(const Record& record, const Damage& damage);
+
+}  // namespace wavetank::real
