@@ -10,6 +10,7 @@
 #include "cli/commands.h"
 #include "env/escape.h"
 #include "program/real_search.h"
+#include "real/application/duplicated_input.h"
 #include "real/application/without_kafka.h"
 #include "real/flink/cluster.h"
 #include "real/flink/installation.h"
@@ -71,6 +72,11 @@ class ApplicationTest {
       remark += "No fault was injected, because the job drops late records without one.\n";
       return suite;
     }
+    if (sends_duplicates()) {
+      if (const Result<void> comparable = real::check_offsets_in_results(*spec(), records_.steady.front()); !comparable)
+        return tl::unexpected(comparable.error());
+      if (searches() && !passes_with_duplicates(suite)) return suite;
+    }
     if (searches()) return run_search(request_, subject(), origin(), runs_, std::move(suite));
     scenarios::SuiteResult faulty =
         runs_.run({.scenarios = {scenario_}, .seeds = request_.seeds, .max_fail = request_.max_fail});
@@ -85,7 +91,23 @@ class ApplicationTest {
   /// Null for the scenario of a job.
   const real::ApplicationSpec* spec() const { return real::application_of(scenario_); }
   bool is_flink() const { return runs_flink_cluster(scenario_); }
-  bool searches() const { return scenario_.faults.faults.empty(); }
+  bool sends_duplicates() const { return !real::duplicate_descriptions(scenario_).empty(); }
+  /// The reproducer of a failure that duplicates alone cause has no faults either.
+  bool searches() const {
+    return scenario_.faults.faults.empty() && (!sends_duplicates() || scenario_.reproduces.mode.empty());
+  }
+
+  /// Adds the run in which duplicates are the only fault. The search that follows sends each record once.
+  bool passes_with_duplicates(scenarios::SuiteResult& suite) {
+    if (request_.shard.index > 1) return true;
+    scenarios::Scenario own = scenario_;
+    own.name = scenarios::as_scenario_name(own.name + " with duplicates");
+    suite = scenarios::joined(
+        std::move(suite),
+        runs_.run({.scenarios = {own}, .seeds = {request_.seeds.empty() ? 1 : request_.seeds.front()}}));
+    return scenarios::exit_code(suite) == kHeld;
+  }
+
   std::string origin() const {
     return fmt::format("wavetank {} {}{}", request_.command == Command::kExplore ? "explore --real" : "test",
                        escape::shell(scenario_.path),

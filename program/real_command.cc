@@ -149,7 +149,7 @@ Result<scenarios::SuiteResult> judge_stored(const std::string& path, const real:
   if (run.real) run.real->record = path;
   suite.scenarios.push_back(scenarios::judge(asked_of_real(*read.scenario), {&run}, true));
   // The faults of a search are in no scenario.
-  if (read.scenario->faults.faults.empty() && !run.ledger.empty())
+  if (suite.scenarios.back().subject.faults.empty() && !run.ledger.empty())
     suite.scenarios.back().subject.faults = {"the faults of a search"};
   suite.planned = 1;
   return suite;

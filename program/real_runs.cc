@@ -25,6 +25,7 @@
 #include "env/text.h"
 #include "io/output_file.h"
 #include "io/programs.h"
+#include "real/application/duplicated_input.h"
 #include "real/host/prerequisites.h"
 #include "real/job/experiment.h"
 #include "real/job/prediction.h"
@@ -134,6 +135,7 @@ std::unique_ptr<real::Experiment> experiment_of(const scenarios::Scenario& scena
 scenarios::ScenarioResult asked_of_real(const scenarios::Scenario& scenario) {
   scenarios::ScenarioResult asked = scenarios::asked_of(scenario);
   real::ask_of_real_runs(asked);
+  std::ranges::move(real::duplicate_descriptions(scenario), std::back_inserter(asked.subject.faults));
   if (scenario.expect.recovery_time.calm && !scenario.expect.recovery_time.max && !scenario.faults.faults.empty())
     asked.invariants.push_back({.invariant = "recovery-time", .required = true});
   if (real::application_of(scenario) != nullptr)
@@ -240,9 +242,9 @@ scenarios::RunResult RealRuns::run_one(const scenarios::Scenario& scenario, uint
   options.minimal_environment = scenario.reproduces.environment == "minimal";
   const std::string title = escape::terminal(fmt::format("{}, seed {}", scenario.name, seed));
   ::dprintf(terminal_.number(), "real run: %s%s\n", title.c_str(),
-            options.burst                    ? ", without faults, with a burst of input"
-            : scenario.faults.faults.empty() ? ", without faults"
-                                             : "");
+            options.burst ? ", without faults, with a burst of input"
+            : scenario.faults.faults.empty() && real::duplicate_descriptions(scenario).empty() ? ", without faults"
+                                                                                               : "");
   if (batch.origin.empty() || request_.verbose || !request_.real.keep.empty())
     options.progress = [&, label = options.parallel_runs > 1 ? title + ": " : ""](const std::string& stage) {
       ::dprintf(terminal_.number(), "  %s%s\n", label.c_str(), escape::terminal(stage).c_str());

@@ -7,6 +7,7 @@
 #include <filesystem>
 #include <fstream>
 
+#include "real/application/duplicated_input.h"
 #include "real/application/hops.h"
 #include "real/application/http_endpoint.h"
 #include "real/application/registry_service.h"
@@ -146,6 +147,8 @@ class ApplicationExperiment final : public Experiment {
     return sample_source(std::move(*samples), run_.reordered);
   }
 
+  std::vector<DuplicatedInput> duplicated_inputs() const override { return duplicated_inputs_of(spec_); }
+
   std::set<std::string> output_topics(const Activity& activity) const override {
     std::set<std::string> topics;
     for (const TopicPartition& each : activity.written())
@@ -229,6 +232,7 @@ class ApplicationExperiment final : public Experiment {
 
   std::optional<scenarios::FailureCause> explain_hop(const Record& record, const Damage& damage,
                                                      const std::vector<TracedResult>& results) const override {
+    if (std::optional<scenarios::FailureCause> cause = cause_in_duplicates(record, damage)) return cause;
     return cause_at_hop(spec_, record, damage, results);
   }
 

@@ -26,6 +26,10 @@ inline constexpr Pattern kOffsetOutsideTransaction{
     "offset-outside-transaction", "A result became visible without its input offset",
     "Write results in a transaction, and commit the offsets of all their input in that same transaction. Otherwise "
     "expect at-least-once, and let readers drop duplicates."};
+inline constexpr Pattern kKeptDuplicate{
+    "kept-duplicate", "An input record that was sent twice took effect twice",
+    "Store each record's id in the same transaction as its result, as under a unique constraint, and skip an id that "
+    "is already there. A set in memory does not survive a restart, and other instances do not see it."};
 inline constexpr Pattern kRepeatedEffect{
     "repeated-effect", "A replay repeated a write to a service",
     "Make the write idempotent, as with a unique key, or store the offset in the same transaction as the effect."};
@@ -192,6 +196,7 @@ inline constexpr Pattern kKnownPatterns[] = {kAtLeastOnceSink,
                                              kNoAcks,
                                              kNoHighAvailability,
                                              kNoRetry,
+                                             kKeptDuplicate,
                                              kOffsetOutsideTransaction,
                                              kOffsetReset,
                                              kOvertakenRetry,

@@ -42,7 +42,7 @@ std::vector<std::string> limits_of(const SearchSubject& subject, const RealOptio
           "No request of a worker to {} was seen, so it got no fault. It needs a `ready` text or a `port`.", service));
   if (const ApplicationSpec* const spec = application_of(subject.scenario);
       spec != nullptr && !std::ranges::all_of(spec->inputs, &InputSpec::is_topic))
-    limits.emplace_back("No failed request was sent again, so duplicates from a caller's retry were not tested.");
+    limits.emplace_back("The search sent no failed request again. An input's `duplicate` tests a caller's retry.");
   add_disk_limits(profile, options.deterministic, limits);
   if (!options.isolated) limits.emplace_back("Without isolation, no worker was cut off or replaced.");
   if (profile.brokers == 0) {
