@@ -16,6 +16,7 @@
 #include "real/application/without_kafka.h"
 #include "real/flink/cluster.h"
 #include "real/record/flink_events.h"
+#include "real/record/steps.h"
 #include "scenarios/text/extends.h"
 #include "scenarios/text/field_list.h"
 #include "scenarios/text/fields.h"
@@ -257,7 +258,10 @@ SystemKind make_application_kind() {
   std::vector<EventType> events = flink_event_types();
   events.insert(events.begin(), EventType{.name = "marked", .summary = "A process printed `WAVETANK event marked`."});
   SystemKind kind = system_kind<ApplicationSystem>("application", std::move(events), {});
-  kind.vocabulary = faults::with_wire_steps(kind.vocabulary);
+  std::vector<MessageName> messages;
+  for (const ServiceStepName& step : kServiceStepNames) messages.push_back({step.name});
+  kind.vocabulary = faults::with_wire_steps(
+      Vocabulary({kind.vocabulary.events().begin(), kind.vocabulary.events().end()}, std::move(messages)));
   kind.summary = "An existing application, which `wavetank test` runs with real brokers and services.";
   return kind;
 }

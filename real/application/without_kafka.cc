@@ -8,7 +8,7 @@
 #include "env/text.h"
 #include "faults/kafka_errors.h"
 #include "faults/selector.h"
-#include "real/proxy/protocol.h"
+#include "real/record/steps.h"
 
 namespace wavetank::real {
 namespace {
@@ -81,7 +81,7 @@ void refuse_kafka_faults(const scenarios::Node& faults, const Roster& roster, sc
   for (const std::string& name : names_in_selector(faults.text))
     if (is_kafka_message(name) || selects_only_kafka(name, roster))
       reader.report(scenarios::place_of(faults), fmt::format("`{}` belongs to Kafka, {}", name, kKafkaIsOff),
-                    is_kafka_message(name) ? "name a message of a service, such as service.request"
+                    is_kafka_message(name) ? "name a message of a service, such as service.write"
                                            : "select a program or a service by its name");
 }
 

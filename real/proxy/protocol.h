@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "faults/kafka_errors.h"
-#include "real/record/record.h"
+#include "real/record/steps.h"
 
 namespace wavetank::real {
 
@@ -26,22 +26,6 @@ class Protocol {
   virtual std::optional<std::vector<Frame>> read(bool from_server, std::string_view bytes) = 0;
   /// Makes `error` the reply to a request that read() has just returned. May replace the request's bytes.
   virtual void reject(Frame& /*request*/, const faults::KafkaError& /*error*/) {}
-};
-
-/// The `api` of the frames of a TurnProtocol.
-inline constexpr std::string_view kServiceApi = "service";
-
-/// Any protocol of requests and replies over TCP, without a parser: a step begins whenever the other side starts to
-/// send.
-class TurnProtocol final : public Protocol {
- public:
-  std::optional<std::vector<Frame>> read(bool from_server, std::string_view bytes) override {
-    const bool begins_turn = std::exchange(from_server_, from_server) != from_server;
-    return {{{std::string(bytes), {.api = std::string(begins_turn ? kServiceApi : ""), .reply = from_server}}}};
-  }
-
- private:
-  std::optional<bool> from_server_;
 };
 
 }  // namespace wavetank::real

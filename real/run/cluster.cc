@@ -15,6 +15,9 @@ namespace {
 /// Requests that follow each other more closely are taken to be in flight together, not to be a retry.
 constexpr Duration kShortestClientTimeout = 1_s;
 
+/// Only a service's frame that continues a message has inputs without an `api`.
+bool is_service_message(const Exchange& exchange) { return exchange.api == kServiceApi || !exchange.inputs.empty(); }
+
 bool fetches_changelog(const Exchange& exchange) {
   return exchange.api == "Fetch" && !exchange.reply &&
          std::ranges::any_of(exchange.partitions,
@@ -30,7 +33,7 @@ bool repeats(const Exchange& request, const Exchange& earlier) {
     });
   };
   return request.client == earlier.client && request.server == earlier.server && request.api == earlier.api &&
-         request.api != kServiceApi &&
+         !is_service_message(request) &&
          (earlier.partitions.empty() || std::ranges::any_of(earlier.partitions, is_repeated));
 }
 
@@ -271,11 +274,11 @@ bool ProcessCluster::holds(NodeId from, NodeId to) const {
 Action ProcessCluster::decide(Frame& frame) {
   Exchange& exchange = frame.exchange;
   require_plaintext(exchange, specs_[exchange.client].name);
+  if (exchange.api.empty() && exchange.inputs.empty()) return {};
   // Wavetank reads tables and sends input through the relay too, and that is no step of the application.
-  if (exchange.api.empty() || specs_[exchange.client].role == "console" || specs_[exchange.client].role == "client")
-    return {};
+  if (specs_[exchange.client].role == "console" || specs_[exchange.client].role == "client") return {};
   // A client of another service may have closed only its own direction.
-  const bool unread = frame.orphaned && exchange.api != kServiceApi;
+  const bool unread = frame.orphaned && !is_service_message(exchange);
   if (!exchange.reply) note_retry(exchange);
   Action action = unread           ? Action{Treatment::kDropped}
                   : exchange.reply ? action_for(exchange.server, exchange.client, frame)
@@ -286,6 +289,7 @@ Action ProcessCluster::decide(Frame& frame) {
   exchange.at = now();
   exchange.delay = action.delay += exchange.delay;
   if (action.treatment != Treatment::kPassed) exchange.treatment = action.treatment;
+  if (is_service_message(exchange)) service_steps_.note(exchange);
   if (action.treatment != Treatment::kHeld) {
     watcher_.exchanged(std::move(exchange));
     return action;
@@ -332,13 +336,22 @@ bool ProcessCluster::follows_held_end(const Exchange& exchange) const {
          });
 }
 
+/// All names by which a fault can select it.
+std::vector<std::string_view> ProcessCluster::names_of(const Exchange& exchange) const {
+  std::vector<std::string_view> names{step_name(model_steps_, exchange), step_name(native_steps(), exchange)};
+  std::erase(names, "");
+  if (fetches_changelog(exchange)) names.push_back(faults::kRestoreStep);
+  if (follows_held_end(exchange)) names.push_back(faults::kNextWriteStep);
+  if (!is_service_message(exchange)) return names;
+  const bool between_members = specs_[exchange.client].role == specs_[exchange.server].role;
+  if (const std::optional<InputStep> step = service_steps_.step_of(exchange, between_members))
+    names.push_back(std::ranges::find(kServiceStepNames, step->kind, &ServiceStepName::kind)->name);
+  return names;
+}
+
 Action ProcessCluster::action_for(NodeId from, NodeId to, const Frame& frame) {
   if (state(from) == NodeState::kDown || state(to) == NodeState::kDown) return {};  // it was sent before the crash
-  std::vector<std::string_view> names{step_name(model_steps_, frame.exchange),
-                                      step_name(native_steps(), frame.exchange)};
-  std::erase(names, "");
-  if (fetches_changelog(frame.exchange)) names.push_back(faults::kRestoreStep);
-  if (follows_held_end(frame.exchange)) names.push_back(faults::kNextWriteStep);
+  const std::vector<std::string_view> names = names_of(frame.exchange);
   just_reset_.clear();
   for (const std::string_view name : names) announce(name, from, to);
   for (const NodeId node : {from, to})

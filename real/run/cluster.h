@@ -28,7 +28,7 @@ class ProcessWatcher {
   virtual void ended(NodeId node, Time at) = 0;
   /// A fault has sent the shutdown signal, or has paused or resumed the process.
   virtual void signalled(NodeId node, Time at, ProcessEvent::Kind kind) = 0;
-  /// Returns a number for released().
+  /// An exchange without an `api` adds its inputs to the message that it continues. Returns a number for released().
   virtual size_t exchanged(Exchange exchange) = 0;
   /// The request to which `reply` belongs; null if it is unknown.
   virtual const Exchange* request_of(const Exchange& reply) const = 0;
@@ -151,6 +151,7 @@ class ProcessCluster final : public Cluster, private RelayRules {
   void client_left(uint32_t connection) override;
   Action action_for(NodeId from, NodeId to, const Frame& frame);
   Action action_of_rules(const MessageInFlight& flight, const Exchange& exchange);
+  std::vector<std::string_view> names_of(const Exchange& exchange) const;
   void announce(std::string_view step, NodeId from, NodeId to);
   bool follows_held_end(const Exchange& exchange) const;
   void note_retry(const Exchange& request);
@@ -170,6 +171,7 @@ class ProcessCluster final : public Cluster, private RelayRules {
   std::deque<Node> nodes_;
   std::vector<faults::LinkRule*> rules_;
   LinkLimits limits_;
+  ServiceSteps service_steps_;
   std::vector<Hold> holds_;
   std::vector<std::pair<NodeId, NodeId>> just_reset_;  // by the faults that the current frame has triggered
   std::vector<faults::LinkRule*> unused_limits_;       // no covered link has had a connection yet

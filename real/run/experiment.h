@@ -1,6 +1,7 @@
 // Experiment: all that differs between the kinds of scenario that run on real processes.
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <set>
 #include <string>
@@ -8,6 +9,7 @@
 
 #include "real/judge/output_judge.h"
 #include "real/progress/activity.h"
+#include "real/proxy/input_ids.h"
 #include "real/run/duplicates.h"
 #include "real/run/setup.h"
 #include "scenarios/text/problem.h"
@@ -52,6 +54,8 @@ class Experiment : public OutputJudge {
   virtual Result<std::unique_ptr<InputSource>> input(uint64_t seed) const = 0;
   /// The inputs of which a share is sent twice.
   virtual std::vector<DuplicatedInput> duplicated_inputs() const { return {}; }
+  /// Finds the id by which the relay follows a record through the services; null: it follows none.
+  virtual std::function<InputId(const InputRecord&)> id_reader() const { return nullptr; }
   /// The topics that hold results, as far as `activity` shows them.
   virtual std::set<std::string> output_topics(const Activity& activity) const = 0;
   /// The outputs that are not topics. `site` outlives them.

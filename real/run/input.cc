@@ -17,6 +17,11 @@ bool is_idempotent(const ClientProperties& producer) {
   return found != producer.end() && found->second == "true";
 }
 
+/// Besides Kafka, whose requests show their records without ids.
+bool has_servers(const Setup& setup) {
+  return std::ranges::any_of(setup.roles, [](const RoleSetup& role) { return role.relayed || !role.aliases.empty(); });
+}
+
 std::unique_ptr<InputSource> open_input(const Experiment& experiment, uint64_t seed) {
   Result<std::unique_ptr<InputSource>> source = experiment.input(seed);
   if (!source) abandon(source.error().message, source.error().hint);
@@ -38,6 +43,7 @@ InputFeeder::InputFeeder(Site& site, const Experiment& experiment, bool burst)
     : site_(site),
       source_(open_input(experiment, site.recorder.record().header.seed)),
       duplicates_(experiment.duplicated_inputs(), site.recorder.record().header.seed),
+      id_of_(has_servers(site.setup) ? experiment.id_reader() : nullptr),
       burst_(burst) {}
 
 void InputFeeder::connect() {
@@ -119,6 +125,7 @@ void InputFeeder::send_due_records() {
       continue;
     }
     if (!next || !send(*next, due_at(due), now)) return;
+    if (id_of_) site_.ids.add(id_of_(*next), static_cast<uint32_t>(index));
     duplicates_.note_original(*next, index, due, last_due());
     source_->advance();
   }

@@ -56,6 +56,7 @@ class InputFeeder {
   Site& site_;
   std::unique_ptr<InputSource> source_;
   Duplicates duplicates_;
+  std::function<InputId(const InputRecord&)> id_of_;  // null: no id is followed
   bool burst_;
   double speed_ = 1;
   Time position_;  // in the schedule, at `speed_since_`

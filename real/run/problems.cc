@@ -9,6 +9,7 @@
 
 #include "faults/kafka_errors.h"
 #include "faults/possible_nodes.h"
+#include "real/record/steps.h"
 #include "scenarios/text/secrets_from.h"
 #include "scenarios/text/section_reader.h"
 
@@ -65,6 +66,7 @@ std::string_view api_of(const std::string& name, const Setup& setup) {
 
 std::string wrong_with_message(const std::string& name, const Setup& setup) {
   if (std::ranges::count(faults::kInferredSteps, name) != 0 || !api_of(name, setup).empty()) return {};
+  if (std::ranges::count(kServiceStepNames, name, &ServiceStepName::name) != 0) return {};
   std::set<std::string_view> names;
   for (const ProtocolStep& step : setup.steps) names.insert({step.request, step.reply});
   names.erase("");

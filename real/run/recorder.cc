@@ -94,6 +94,7 @@ void Recorder::exited(NodeId node, Time at, const ProcessEnding& ending) {
 size_t Recorder::exchanged(Exchange exchange) {
   CHECK(record_.exchanges.empty() || record_.exchanges.back().at <= exchange.at, "exchanges ascend in time");
   CHECK(std::max(exchange.client, exchange.server) < record_.header.nodes.size(), "an exchange is between two nodes");
+  if (exchange.api.empty()) return continue_message(std::move(exchange));
   activity_.apply(exchange);
   if (exchange.assignment && exchange.treatment != Treatment::kDropped)
     for (const TopicPartition& partition : activity_.partitions_in(*exchange.assignment))
@@ -102,6 +103,18 @@ size_t Recorder::exchanged(Exchange exchange) {
           events_.emplace_back(exchange.client, kOwnsUnit(unit));
   record_.exchanges.push_back(std::move(exchange));
   return record_.exchanges.size() - 1;
+}
+
+/// The message has had no inputs so far, because a further id begins a new one.
+size_t Recorder::continue_message(Exchange rest) {
+  const auto message = std::find_if(record_.exchanges.rbegin(), record_.exchanges.rend(), [&](const Exchange& each) {
+    return each.connection == rest.connection && each.reply == rest.reply;
+  });
+  CHECK(message != record_.exchanges.rend(), "only a recorded message is continued");
+  message->inputs = std::move(rest.inputs);
+  message->delay = std::max(message->delay, rest.delay);
+  if (rest.treatment != Treatment::kPassed) message->treatment = rest.treatment;
+  return static_cast<size_t>(record_.exchanges.rend() - message) - 1;
 }
 
 const Exchange* Recorder::request_of(const Exchange& reply) const {

@@ -45,6 +45,7 @@ class Recorder final : public ProcessWatcher {
   std::function<void(NodeId, const std::string&)> on_line = [](NodeId, const std::string&) {};
 
  private:
+  size_t continue_message(Exchange rest);
   void read_flink_log(NodeId node, Time at, const std::string& line);
 
   Record record_;

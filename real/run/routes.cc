@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "real/proxy/service_protocol.h"
+
 namespace wavetank::real {
 namespace {
 
@@ -81,7 +83,8 @@ void Routes::add_outer_route(const std::string& address, uint16_t port, Route ro
 }
 
 Route Routes::route_to(const RoleSetup& role, const std::vector<NodeId>& nodes, uint16_t port) {
-  Route route{.protocol = [] { return std::make_unique<TurnProtocol>(); }};
+  const auto clock = [this] { return site_.world.loop.now(); };
+  Route route{.protocol = [this, clock] { return std::make_unique<ServiceProtocol>(site_.ids, clock); }};
   for (const NodeId node : nodes) route.servers.push_back({node, network_.hidden_address_of(node), port});
   if (!role.http) route.ways = [this](const Endpoint& server, NodeId client) { return ways_to(server, client); };
   return route;

@@ -7,6 +7,7 @@
 
 #include "real/kafka/servers.h"
 #include "real/progress/silence.h"
+#include "real/proxy/input_ids.h"
 #include "real/run/recorder.h"
 
 namespace wavetank::real {
@@ -51,6 +52,7 @@ struct Site {
   const Setup& setup;
   KafkaServers kafka;
   std::shared_ptr<Admin> admin;  ///< null without Kafka
+  InputIds ids;                  ///< of the records that were sent so far
   Recorder recorder;
   ProcessCluster cluster;
   std::vector<std::function<void()>> tasks;  ///< none may block

@@ -106,14 +106,6 @@ TEST(Description, a_version_that_the_definitions_lack_is_named_but_not_decoded) 
   EXPECT_FALSE(request.decoded);
 }
 
-TEST(TurnProtocol, a_step_begins_whenever_the_other_side_starts_to_send) {
-  TurnProtocol protocol;
-  std::string steps;
-  for (const bool reply : {false, false, true, true, false})
-    steps += protocol.read(reply, "x").value_or(std::vector<Frame>()).at(0).exchange.api.empty() ? '-' : 's';
-  EXPECT_EQ(steps, "s-s-s");
-}
-
 TEST(ProtocolSteps, the_models_know_both_names_of_each_step_of_a_commit) {
   for (const std::string_view name : {"barrier", "kafka-consumer", "kafka-streams"}) {
     const Vocabulary& vocabulary = std::ranges::find(systems::built_in_systems(), name, &SystemKind::name)->vocabulary;

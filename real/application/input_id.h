@@ -1,0 +1,15 @@
+// Which field of an input record is its id, by which the proxy follows it through the services.
+#pragma once
+
+#include <functional>
+
+#include "real/application/spec.h"
+#include "real/proxy/input_ids.h"
+
+namespace wavetank::real {
+
+/// The id is the input's `unique` field. Where a record does not name that, as in CSV, or the input has none, it is a
+/// field or the key whose values all differ among the first records. Null if no input has an id.
+std::function<InputId(const InputRecord&)> input_id_reader(const ApplicationSpec& spec);
+
+}  // namespace wavetank::real
