@@ -10,6 +10,7 @@
 #include "real/application/duplicated_input.h"
 #include "real/application/hops.h"
 #include "real/application/http_endpoint.h"
+#include "real/application/input_id.h"
 #include "real/application/registry_service.h"
 #include "real/application/request_input.h"
 #include "real/application/sample.h"
@@ -148,6 +149,8 @@ class ApplicationExperiment final : public Experiment {
   }
 
   std::vector<DuplicatedInput> duplicated_inputs() const override { return duplicated_inputs_of(spec_); }
+
+  std::function<InputId(const InputRecord&)> id_reader() const override { return input_id_reader(spec_); }
 
   std::set<std::string> output_topics(const Activity& activity) const override {
     std::set<std::string> topics;
