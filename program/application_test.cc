@@ -91,7 +91,7 @@ class ApplicationTest {
   /// Null for the scenario of a job.
   const real::ApplicationSpec* spec() const { return real::application_of(scenario_); }
   bool is_flink() const { return runs_flink_cluster(scenario_); }
-  bool sends_duplicates() const { return !real::duplicate_descriptions(scenario_).empty(); }
+  bool sends_duplicates() const { return real::has_duplicated_input(scenario_); }
   /// The reproducer of a failure that duplicates alone cause has no faults either.
   bool searches() const {
     return scenario_.faults.faults.empty() && (!sends_duplicates() || scenario_.reproduces.mode.empty());

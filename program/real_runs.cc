@@ -135,7 +135,7 @@ std::unique_ptr<real::Experiment> experiment_of(const scenarios::Scenario& scena
 scenarios::ScenarioResult asked_of_real(const scenarios::Scenario& scenario) {
   scenarios::ScenarioResult asked = scenarios::asked_of(scenario);
   real::ask_of_real_runs(asked);
-  std::ranges::move(real::duplicate_descriptions(scenario), std::back_inserter(asked.subject.faults));
+  real::add_duplicate_faults(scenario, asked);
   if (scenario.expect.recovery_time.calm && !scenario.expect.recovery_time.max && !scenario.faults.faults.empty())
     asked.invariants.push_back({.invariant = "recovery-time", .required = true});
   if (real::application_of(scenario) != nullptr)
@@ -243,8 +243,8 @@ scenarios::RunResult RealRuns::run_one(const scenarios::Scenario& scenario, uint
   const std::string title = escape::terminal(fmt::format("{}, seed {}", scenario.name, seed));
   ::dprintf(terminal_.number(), "real run: %s%s\n", title.c_str(),
             options.burst ? ", without faults, with a burst of input"
-            : scenario.faults.faults.empty() && real::duplicate_descriptions(scenario).empty() ? ", without faults"
-                                                                                               : "");
+            : scenario.faults.faults.empty() && !real::has_duplicated_input(scenario) ? ", without faults"
+                                                                                      : "");
   if (batch.origin.empty() || request_.verbose || !request_.real.keep.empty())
     options.progress = [&, label = options.parallel_runs > 1 ? title + ": " : ""](const std::string& stage) {
       ::dprintf(terminal_.number(), "  %s%s\n", label.c_str(), escape::terminal(stage).c_str());

@@ -52,13 +52,20 @@ std::vector<DuplicatedInput> duplicated_inputs_of(const ApplicationSpec& spec) {
   return all;
 }
 
-std::vector<std::string> duplicate_descriptions(const scenarios::Scenario& scenario) {
-  std::vector<std::string> texts;
-  if (const ApplicationSpec* const spec = application_of(scenario))
-    for (const InputSpec& input : spec->inputs)
-      if (input.duplicate > Probability::never())
-        texts.push_back(fmt::format("{} of {} is sent twice", format_option(input.duplicate), input.name));
-  return texts;
+bool has_duplicated_input(const scenarios::Scenario& scenario) {
+  const ApplicationSpec* const spec = application_of(scenario);
+  const auto is_duplicated = [](const InputSpec& input) { return input.duplicate > Probability::never(); };
+  return spec != nullptr && std::ranges::any_of(spec->inputs, is_duplicated);
+}
+
+void add_duplicate_faults(const scenarios::Scenario& scenario, scenarios::ScenarioResult& asked) {
+  if (!has_duplicated_input(scenario)) return;
+  for (const InputSpec& input : application_of(scenario)->inputs) {
+    if (input.duplicate == Probability::never()) continue;
+    asked.faults.push_back(
+        {.id = duplicate_fault_id(input.name), .kind = std::string(kDuplicateFault), .must_touch = true});
+    asked.subject.faults.push_back(fmt::format("{} of {} sent twice", format_option(input.duplicate), input.name));
+  }
 }
 
 Result<void> check_offsets_in_results(const ApplicationSpec& spec, const Record& fault_free) {

@@ -9,12 +9,15 @@
 #include "real/application/spec.h"
 #include "real/cause/damage.h"
 #include "real/run/duplicates.h"
+#include "scenarios/result.h"
 
 namespace wavetank::real {
 
 std::vector<DuplicatedInput> duplicated_inputs_of(const ApplicationSpec& spec);
-/// "10% of orders is sent twice" for each such input; empty for the scenario of a job.
-std::vector<std::string> duplicate_descriptions(const scenarios::Scenario& scenario);
+/// False for the scenario of a job.
+bool has_duplicated_input(const scenarios::Scenario& scenario);
+/// Lists each such input among the faults that reports describe and count.
+void add_duplicate_faults(const scenarios::Scenario& scenario, scenarios::ScenarioResult& asked);
 
 /// Fails if a result of the run `fault_free` seems to hold an offset of a duplicated topic. The copies shift those
 /// offsets, so a correct application would differ from its reference.

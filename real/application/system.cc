@@ -257,11 +257,10 @@ class ApplicationSystem final : public System, public scenarios::SyntaxExtension
 SystemKind make_application_kind() {
   std::vector<EventType> events = flink_event_types();
   events.insert(events.begin(), EventType{.name = "marked", .summary = "A process printed `WAVETANK event marked`."});
-  SystemKind kind = system_kind<ApplicationSystem>("application", std::move(events), {});
   std::vector<MessageName> messages;
   for (const ServiceStepName& step : kServiceStepNames) messages.push_back({step.name});
-  kind.vocabulary = faults::with_wire_steps(
-      Vocabulary({kind.vocabulary.events().begin(), kind.vocabulary.events().end()}, std::move(messages)));
+  SystemKind kind = system_kind<ApplicationSystem>("application", std::move(events), std::move(messages));
+  kind.vocabulary = faults::with_wire_steps(kind.vocabulary);
   kind.summary = "An existing application, which `wavetank test` runs with real brokers and services.";
   return kind;
 }

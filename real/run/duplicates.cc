@@ -32,7 +32,7 @@ Duplicates::Duplicates(const std::vector<DuplicatedInput>& inputs, uint64_t seed
     choices_.emplace(input.name, Choice{Random(seed).child("duplicates").child(input.name),
                                         input.records,
                                         (input.records * input.share.ppb + kWhole - 1) / kWhole,
-                                        {.id = input.name + "-twice", .kind = std::string(kDuplicateFault)}});
+                                        {.id = duplicate_fault_id(input.name), .kind = std::string(kDuplicateFault)}});
 }
 
 void Duplicates::note_original(const InputRecord& record, size_t index, Time due, Time end) {

@@ -19,6 +19,8 @@ struct DuplicatedInput {
 
 /// The `kind` of the ledger's entry for each such input.
 inline constexpr std::string_view kDuplicateFault = "duplicate";
+/// The `id` of that entry.
+inline std::string duplicate_fault_id(const std::string& input) { return input + "-twice"; }
 
 /// It does no I/O. A copy directly follows its original in their partition, so that it never overwrites a later update.
 class Duplicates {
