@@ -187,7 +187,7 @@ void excuse_power_failure(const Record& record, scenarios::RunResult& run) {
         hit.insert(each.node);
     return std::ssize(hit) == std::ranges::count(nodes, "broker", &RecordedNode::role);
   };
-  if (scenarios::outcome_of(run.findings) == scenarios::Outcome::kHeld ||
+  if (!has_brokers(nodes) || scenarios::outcome_of(run.findings) == scenarios::Outcome::kHeld ||
       std::ranges::none_of(record.disks, hits_all_brokers))
     return;
   const std::string reason = "every broker lost unsynced writes in a power failure, which Kafka does not survive";
