@@ -285,8 +285,9 @@ class Comparer {
         if (original != nullptr && original->record != row.record) excess.found.push_back(original->record);
         excess.found.push_back(row.record);
         excess.by_idempotency_key = original != nullptr && original->idempotency_key != row.idempotency_key;
-        excess.text += excess.by_idempotency_key
-                           ? ", under another idempotency key"
+        excess.text += excess.by_idempotency_key ? ", under another idempotency key"
+                       : row.record->timestamp_ms < 0  // only a Kafka record has one
+                           ? fmt::format(" (result {} of the output)", row.record->offset + 1)
                            : fmt::format(" (partition {}, offset {})", row.record->partition, row.record->offset);
         (wanted != nullptr || rows == &copies_ ? result_.duplicated : result_.unexpected).push_back(std::move(excess));
       }
