@@ -61,7 +61,6 @@ constexpr FactReader kFactReaders[] = {
 }  // namespace
 
 std::vector<scenarios::ClientFact> client_facts(const Record& record, const Activity& activity) {
-  if (!has_brokers(record.header.nodes)) return {};
   std::map<std::string_view, std::set<std::string>> values;
   for (const Exchange& exchange : record.exchanges) {
     if (exchange.reply || !exchange.decoded || !record.header.nodes[exchange.client].is_program()) continue;
@@ -76,6 +75,7 @@ std::vector<scenarios::ClientFact> client_facts(const Record& record, const Acti
       facts.push_back(
           {std::string(polls && reader.name == kRebalanceTimeoutFact ? "max.poll.interval.ms" : reader.name),
            fmt::to_string(fmt::join(found.mapped(), ", "))});
+  if (facts.empty() && !has_brokers(record.header.nodes)) return facts;
   if (std::ranges::count(facts, "offset commits", &scenarios::ClientFact::name) == 0)
     facts.push_back({"offset commits", "none"});
   else if (activity.commit_interval() > 0_s)
