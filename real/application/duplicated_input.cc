@@ -100,9 +100,10 @@ std::set<size_t> inputs_sent_twice(const Record& record) {
   return originals;
 }
 
-std::optional<scenarios::FailureCause> cause_in_duplicates(const Record& record, const Damage& damage) {
+std::optional<scenarios::FailureCause> cause_in_duplicates(const Record& record,
+                                                           const std::vector<DamagedResult>& damaged) {
   const std::vector<faults::LedgerEntry>& ledger = record.faults.ledger;
-  if (damage.results.empty() || std::ranges::count(ledger, kDuplicateFault, &faults::LedgerEntry::kind) == 0)
+  if (damaged.empty() || std::ranges::count(ledger, kDuplicateFault, &faults::LedgerEntry::kind) == 0)
     return std::nullopt;
   const bool alone = std::ranges::all_of(
       ledger, [](const faults::LedgerEntry& each) { return each.kind == kDuplicateFault || each.touched == 0; });
@@ -114,8 +115,8 @@ std::optional<scenarios::FailureCause> cause_in_duplicates(const Record& record,
     return result.kind == DamagedResult::Kind::kDuplicated && (alone || result.inputs.size() == 1) &&
            (result.inputs.empty() || std::ranges::any_of(result.inputs, was_sent_twice));
   };
-  if (!std::ranges::all_of(damage.results, is_explained)) return std::nullopt;
-  const DamagedResult& first = damage.results.front();
+  if (!std::ranges::all_of(damaged, is_explained)) return std::nullopt;
+  const DamagedResult& first = damaged.front();
   const Calls calls(record);
   Story story(calls, {});
   story.say(fmt::format("Wavetank sent {} twice, as an upstream retry does.", quantity(twice.size(), "input record")));

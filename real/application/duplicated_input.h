@@ -26,6 +26,7 @@ Result<void> check_offsets_in_results(const ApplicationSpec& spec, const Record&
 /// The indices into Record::input of the records that were sent twice.
 std::set<size_t> inputs_sent_twice(const Record& record);
 /// Nothing unless a record that was sent twice explains each damaged result.
-std::optional<scenarios::FailureCause> cause_in_duplicates(const Record& record, const Damage& damage);
+std::optional<scenarios::FailureCause> cause_in_duplicates(const Record& record,
+                                                           const std::vector<DamagedResult>& damaged);
 
 }  // namespace wavetank::real

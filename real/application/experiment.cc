@@ -235,7 +235,7 @@ class ApplicationExperiment final : public Experiment {
 
   std::optional<scenarios::FailureCause> explain_hop(const Record& record, const Damage& damage,
                                                      const std::vector<TracedResult>& results) const override {
-    if (std::optional<scenarios::FailureCause> cause = cause_in_duplicates(record, damage)) return cause;
+    if (std::optional<scenarios::FailureCause> cause = cause_in_duplicates(record, damage.results)) return cause;
     return cause_at_hop(spec_, record, damage, results);
   }
 
