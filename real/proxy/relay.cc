@@ -11,6 +11,8 @@ namespace {
 
 /// Above this, a direction stops reading, as a full TCP window would stop the sender.
 constexpr size_t kMostQueuedBytes = size_t{16} << 20;
+/// From here on, a port can also be in use for a moment by an outgoing connection.
+constexpr uint16_t kLowestOutgoingPort = 32768;
 
 }  // namespace
 
@@ -158,6 +160,9 @@ void Relay::open_or_close(Entrance& entrance) {
   Result<std::unique_ptr<Listener>> listener = sockets_.listen(
       entrance.route.entrance,
       [this, &entrance](const SocketPointer& socket, const Endpoint& peer) { accept(entrance, socket, peer); });
+  // The node's own server came first, and keeps its port also while it restarts.
+  if (!listener && entrance.route.local && entrance.route.entrance.port < kLowestOutgoingPort)
+    return entrance.route.servers.clear();
   if (!listener) abandon(listener.error().message);
   entrance.listener = std::move(*listener);
 }

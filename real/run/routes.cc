@@ -69,7 +69,8 @@ void Routes::add_aliases(const std::vector<Alias>& aliases, const Route& route) 
       const RoleSetup* const role = site_.setup.role_of(node.id);
       if (role != nullptr ? role->port == alias.port || role->http : node.role != "console" && node.role != "client")
         continue;
-      site_.cluster.add_route({{node.id, address, alias.port}, route.servers, route.protocol, true, route.ways});
+      site_.cluster.add_route(
+          {{node.id, address, alias.port}, route.servers, route.protocol, site_.world.sandbox.isolated, route.ways});
       if (!site_.world.sandbox.isolated) break;
     }
   }
