@@ -231,7 +231,7 @@ class ApplicationTest {
       if (run.outcome == scenarios::Outcome::kNotConverged && spec() != nullptr) {
         run.outcome = scenarios::Outcome::kSetUpFailed;
         run.trouble = "a run without faults did not finish, so there is no reference\n" + run.trouble +
-                      "If the application is only slow, raise expect.converge_within. If a topic never falls silent, "
+                      "If the application is only slow, raise expect.converge_within. If an output never falls silent, "
                       "give it `guarantee: none` under `outputs`.\n";
       }
     return suite.runs.size() != 2 || scenarios::exit_code(suite) != kHeld;

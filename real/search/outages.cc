@@ -117,13 +117,13 @@ std::vector<Trial> outage_trials(const SearchSubject& subject, Duration longest)
 
 std::vector<std::string> untried_outages(const SearchSubject& subject, Duration longest, bool deterministic) {
   if (longest == 0_s) return {"No long outage was tried, because --longest-outage is 0s."};
+  if (subject.profile.brokers == 0) return {"No long outage of a service was tried."};
   std::vector<std::string> sentences;
   if (!deterministic) {
     std::vector<std::string> faults;
     for (const Trial& trial : outage_trials(subject, longest)) faults.push_back(trial.description);
-    if (!faults.empty())
-      sentences.push_back(
-          fmt::format("Not tried, because long outages need --deterministic: {}.", fmt::join(faults, "; ")));
+    sentences.push_back(
+        fmt::format("Not tried, because long outages need --deterministic: {}.", fmt::join(faults, "; ")));
   }
   for (const ClientTimeout& timeout : subject.timeouts)
     if (!can_expire(timeout, subject.profile, longest) && timeout.value >= kShortestLongTimeout)

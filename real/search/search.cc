@@ -431,7 +431,8 @@ Result<SearchResult> search_for_failure(const SearchSubject& subject, SearchSett
   SearchResult& result = context->result;
   settings.tell(
       fmt::format("Searching. The standard set has {}.", quantity(context->agenda.standard_count(), "fault")));
-  const bool with_outages = settings.options.deterministic && settings.longest_outage > 0_s;
+  const bool with_outages =
+      settings.options.deterministic && settings.longest_outage > 0_s && subject.profile.brokers > 0;
   const bool combines_later = with_outages && std::exchange(context->options.combinations, false);
   Search search(*context);
   search.run();
