@@ -36,6 +36,19 @@ Record prepared_record(const Experiment& experiment, uint64_t seed, const RealOp
   return record;
 }
 
+/// Counts each input once for each node that has sent it to a service, and once for each that has got it from one.
+int64_t inputs_passed_on(const Record& record) {
+  std::vector<bool> seen(record.input.size() * record.header.nodes.size() * 2);
+  int64_t count = 0;
+  for (const Exchange& exchange : record.exchanges)
+    for (const uint32_t input : exchange.inputs) {
+      const size_t place = (input * record.header.nodes.size() + exchange.client) * 2 + (exchange.reply ? 1 : 0);
+      count += seen[place] ? 0 : 1;
+      seen[place] = true;
+    }
+  return count;
+}
+
 }  // namespace
 
 Deployment::Deployment(const Experiment& experiment, uint64_t seed, const RealOptions& options, const World& world)
@@ -154,7 +167,7 @@ bool Deployment::is_cut_off(NodeId node) const {
 int64_t Deployment::progress() {
   const Survey& survey = site_.recorder.record().ending.survey;
   const Activity& activity = site_.activity();
-  auto sum = static_cast<int64_t>(input_.requests().acknowledged());
+  auto sum = static_cast<int64_t>(input_.requests().acknowledged()) + inputs_passed_on(site_.recorder.record());
   for (const GroupOffset& each : survey.offsets) sum += each.offset;
   for (const PartitionState& state : survey.partitions) {
     int64_t furthest = 0;

@@ -36,7 +36,8 @@ class Deployment {
   /// Asks the outputs and any brokers, and keeps the answer in the record. Fewer than `in_sync` replicas count as an
   /// outage.
   const Survey& survey(uint32_t in_sync);
-  /// The sum of all committed and fetched offsets at the latest survey, which grows while the application works.
+  /// Grows while the application works: the sum of all committed and fetched offsets at the latest survey, and of the
+  /// inputs that have passed through services.
   int64_t progress();
   /// Puts the inputs and outputs into the record. With `followed`, topics are as Topics::followed() has them.
   void read_back(bool followed = false);

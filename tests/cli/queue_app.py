@@ -88,7 +88,7 @@ def worker():
     for line in server:
         if "acknowledge-early" in OPTIONS:
             server.write(b"ack\n")
-        time.sleep(0.05)
+        time.sleep(1 if "slow" in OPTIONS else 0.05)
         store(line)
         if "acknowledge-early" not in OPTIONS:
             server.write(b"ack\n")

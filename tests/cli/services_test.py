@@ -96,6 +96,10 @@ class ServicesTest(unittest.TestCase):
         self.assertEqual(self.count(run, "doubled"), 3)
         self.assertEqual(run["real"]["cause"]["pattern"], "kept-duplicate")
 
+    def test_a_backlog_in_the_queue_may_outlast_the_limit_while_it_shrinks(self):
+        run = self.last_run(0, QUEUE, worker_with("slow"), "settle=1500ms", "faults=[{at: 1s, pause: ship, for: 1s}]")
+        self.assertGreater(run["virtual_time_ns"], 12e9)
+
     def test_a_fault_can_aim_at_a_write_between_two_members(self):
         lost = "{at: 0s, drop: {link: store-1 -> store-2, type: service.write, nth: 10}, for: 3s}"
         run = self.last_run(1, CLUSTER, f"faults=[{lost}]")
