@@ -14,10 +14,10 @@
 namespace wavetank::real {
 namespace {
 
-using ValuesByColumn = std::map<std::string, std::set<std::string>>;
+using TextsByColumn = std::map<std::string, std::set<std::string>>;
 
-ValuesByColumn values_by_column(const Stream& stream) {
-  ValuesByColumn columns;
+TextsByColumn texts_by_column(const Stream& stream) {
+  TextsByColumn columns;
   for (const StoredRecord& each : stream.records)
     for (const auto& [path, value] : split_value(each.decoded_value.value_or(each.value.value_or(""))))
       columns[column_of(path)].insert(value.text);
@@ -28,8 +28,8 @@ ValuesByColumn values_by_column(const Stream& stream) {
 std::string column_with_offsets(const Stream& output, const OutputSpec& spec, const Stream& input) {
   std::set<std::string> offsets;
   for (const StoredRecord& each : input.records) offsets.insert(std::to_string(each.offset));
-  const ValuesByColumn copied = values_by_column(input);
-  for (const auto& entry : values_by_column(output)) {
+  const TextsByColumn copied = texts_by_column(input);
+  for (const auto& entry : texts_by_column(output)) {
     const std::string& column = entry.first;
     const std::set<std::string>& values = entry.second;
     const auto covers = [&](const std::string& listed) { return is_within(column, listed); };

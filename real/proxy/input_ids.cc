@@ -28,7 +28,7 @@ constexpr bool is_ascii_digit(char c) { return c >= '0' && c <= '9'; }
 constexpr bool is_ascii_lower(char c) { return c >= 'a' && c <= 'z'; }
 constexpr bool is_ascii_upper(char c) { return c >= 'A' && c <= 'Z'; }
 constexpr bool is_ascii_letter(char c) { return is_ascii_lower(c) || is_ascii_upper(c); }
-constexpr bool is_letter_or_digit(char c) { return is_ascii_letter(c) || is_ascii_digit(c); }
+constexpr bool is_ascii_alphanumeric(char c) { return is_ascii_letter(c) || is_ascii_digit(c); }
 constexpr bool is_ascii_text(char c) { return (c >= ' ' && c <= '~') || c == '\n' || c == '\r' || c == '\t'; }
 constexpr size_t byte_index(char c) { return static_cast<uint8_t>(c); }
 
@@ -67,11 +67,11 @@ bool is_distinctive_id(std::string_view id) {
 /// Whether `before` ends with the word `name` and some punctuation.
 bool ends_with_field_name(std::string_view before, std::string_view name) {
   size_t separators = 0;
-  for (; !before.empty() && !is_letter_or_digit(before.back()); before.remove_suffix(1))
+  for (; !before.empty() && !is_ascii_alphanumeric(before.back()); before.remove_suffix(1))
     if (++separators > kMostIdSeparators) return false;
   if (separators == 0 || before.size() < name.size()) return false;
   const size_t begin = before.size() - name.size();
-  return (begin == 0 || (!is_letter_or_digit(before[begin - 1]) && before[begin - 1] != '_')) &&
+  return (begin == 0 || (!is_ascii_alphanumeric(before[begin - 1]) && before[begin - 1] != '_')) &&
          boost::iequals(before.substr(begin), name, std::locale::classic());
 }
 
@@ -146,7 +146,7 @@ void InputIds::match_at(const Text& text, size_t begin, std::vector<uint32_t>& f
   }
   for (; holder != 0; holder = holders_[holder - 1].next) {
     const Holder& own = holders_[holder - 1];
-    const bool ends_word = matched == bytes.size() || !is_letter_or_digit(bytes[matched]);
+    const bool ends_word = matched == bytes.size() || !is_ascii_alphanumeric(bytes[matched]);
     if (own.field == 0 || (ends_word && ends_with_field_name(bytes.substr(0, begin), fields_[own.field])))
       found.push_back(own.input);
   }

@@ -27,7 +27,7 @@ class InputIds {
   size_t reach() const;
 
   /// Appends an input for each occurrence of its id. An id at the very end is left out if more bytes could make it
-  /// another one. `scratch` is working memory.
+  /// another id, and is otherwise taken as complete, because a message may end with it. `scratch` is working memory.
   void find(std::string_view bytes, std::string& scratch, std::vector<uint32_t>& found) const;
 
  private:

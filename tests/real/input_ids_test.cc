@@ -31,7 +31,7 @@ FoundInputs inputs_in_reads(const InputIds& ids, const std::vector<std::string>&
 TEST(InputIds, an_id_is_found_once_in_any_encoding_and_wherever_the_read_ends) {
   const InputIds ids = numbered_ids("o-");
   for (const std::string padding : {"", " ", "  "}) {
-    const std::string plain = padding + R"({"order": "o-12", "note": "foo-1 o-999 o-1x"})";
+    const std::string plain = padding + R"({"order": "o-12", "note": "foo-1 o-1x"})";
     const std::string encoded = verify::encode_base64(plain);
     // A length before the base64 may itself be one of its letters.
     for (const std::string& body : {plain, encoded, "H" + encoded, "xH" + encoded, "PUB" + encoded})
@@ -40,6 +40,13 @@ TEST(InputIds, an_id_is_found_once_in_any_encoding_and_wherever_the_read_ends) {
                   FoundInputs{12})
             << body << " split at " << split;
   }
+}
+
+TEST(InputIds, a_message_may_end_with_an_id_so_the_end_of_a_read_ends_one_that_no_other_continues) {
+  const InputIds ids = numbered_ids("o-");
+  EXPECT_EQ(inputs_in_reads(ids, {"o-999"}), FoundInputs());
+  EXPECT_EQ(inputs_in_reads(ids, {"o-99"}), FoundInputs{99});
+  EXPECT_EQ(inputs_in_reads(ids, {"o-9"}), FoundInputs());
 }
 
 TEST(InputIds, an_id_is_found_again_when_it_is_sent_again) {
