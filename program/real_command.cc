@@ -21,6 +21,7 @@
 #include "program/commands.h"
 #include "program/real_runs.h"
 #include "real/application/known_failures.h"
+#include "real/application/without_kafka.h"
 #include "real/job/experiment.h"
 #include "real/job/prediction.h"
 #include "real/judge/judge.h"
@@ -150,7 +151,7 @@ Result<scenarios::SuiteResult> judge_stored(const std::string& path, const real:
   if (run.real) run.real->record = path;
   suite.scenarios.push_back(scenarios::judge(asked_of_real(*read.scenario), {&run}, true));
   // The faults of a search are in no scenario.
-  if (read.scenario->faults.faults.empty() && !run.ledger.empty())
+  if (suite.scenarios.back().subject.faults.empty() && !run.ledger.empty())
     suite.scenarios.back().subject.faults = {"the faults of a search"};
   suite.planned = 1;
   return suite;
@@ -254,7 +255,7 @@ int run_on_real_processes(const Request& asked) {
     const bool wall_time = !request.real.deterministic && !application && !exact;  // or else test_scenarios() decides
     if (wall_time && complain({.problems = real::wall_time_problems(scenario)})) return kUsageError;
   }
-  const auto runs = RealRuns::open(request, plan.settings);
+  const auto runs = RealRuns::open(request, plan.settings, std::ranges::any_of(plan.scenarios, real::needs_kafka));
   if (!runs) return runs.error();
   if (application || request.real.testing || (exact && !sweep && copy.empty()))
     return test_scenarios(request, plan.scenarios, **runs);

@@ -25,6 +25,7 @@
 #include "env/text.h"
 #include "io/output_file.h"
 #include "io/programs.h"
+#include "real/application/duplicated_input.h"
 #include "real/application/known_failures.h"
 #include "real/host/prerequisites.h"
 #include "real/job/experiment.h"
@@ -100,13 +101,16 @@ int real_failure(const Error& error) {
 
 void use_real_options(real::RealOptions options) { given_real_options = std::move(options); }
 
-std::optional<real::KafkaInstallation> check_machine(const RealRequest& request) {
+std::optional<real::KafkaInstallation> check_machine(const RealRequest& request, bool with_kafka) {
   if (given_real_options) return given_real_options->kafka;
   std::vector<Error> missing;
-  const Result<std::string> java = real::find_java();
+  const Result<std::string> java = with_kafka ? real::find_java() : std::string();
   if (!java) missing.push_back(java.error());
-  Result<real::KafkaInstallation> kafka = real::find_kafka(request.kafka_home);
+  Result<real::KafkaInstallation> kafka = with_kafka ? real::find_kafka(request.kafka_home) : real::KafkaInstallation();
   if (!kafka) missing.push_back(kafka.error());
+  if (!missing.empty())
+    missing.back().hint +=
+        "\nAn application that does not use Kafka needs none of this with `kafka: {enabled: false}`.";
   if (request.isolated &&
       io::find_program("ip", fmt::format("{}:/usr/sbin:/sbin", io::environment_variable("PATH"))).empty())
     missing.push_back({ErrorCode::kInvalid, "a real run needs the program `ip`", "sudo apt-get install iproute2"});
@@ -132,6 +136,7 @@ std::unique_ptr<real::Experiment> experiment_of(const scenarios::Scenario& scena
 scenarios::ScenarioResult asked_of_real(const scenarios::Scenario& scenario) {
   scenarios::ScenarioResult asked = scenarios::asked_of(scenario);
   real::ask_of_real_runs(asked);
+  real::add_duplicate_faults(scenario, asked);
   if (scenario.expect.recovery_time.calm && !scenario.expect.recovery_time.max && !scenario.faults.faults.empty())
     asked.invariants.push_back({.invariant = "recovery-time", .required = true});
   if (real::application_of(scenario) != nullptr)
@@ -147,7 +152,8 @@ RealRuns::RealRuns(const Request& request, std::vector<std::string> settings)
       terminal_(::fcntl(STDERR_FILENO, F_DUPFD_CLOEXEC, 0)),
       began_(scenarios::wall_clock()) {}
 
-tl::expected<std::unique_ptr<RealRuns>, int> RealRuns::open(const Request& request, std::vector<std::string> settings) {
+tl::expected<std::unique_ptr<RealRuns>, int> RealRuns::open(const Request& request, std::vector<std::string> settings,
+                                                            bool with_kafka) {
   const auto refuse = [](const std::string& message) {
     return tl::unexpected(real_failure({ErrorCode::kInvalid, message}));
   };
@@ -185,7 +191,7 @@ tl::expected<std::unique_ptr<RealRuns>, int> RealRuns::open(const Request& reque
   Result<std::optional<scenarios::SuiteResult>> baseline = read_baseline(request);
   if (!baseline) return refuse(baseline.error().message);
   runs->baseline_ = std::move(*baseline);
-  std::optional<real::KafkaInstallation> kafka = check_machine(request.real);
+  std::optional<real::KafkaInstallation> kafka = check_machine(request.real, with_kafka);
   if (!kafka) return tl::unexpected(kUsageError);
   Result<real::Spool> spool = real::Spool::create();
   if (!spool) return refuse(spool.error().message);
@@ -237,9 +243,9 @@ scenarios::RunResult RealRuns::run_one(const scenarios::Scenario& scenario, uint
   options.minimal_environment = scenario.reproduces.environment == "minimal";
   const std::string title = escape::terminal(fmt::format("{}, seed {}", scenario.name, seed));
   ::dprintf(terminal_.number(), "real run: %s%s\n", title.c_str(),
-            options.burst                    ? ", without faults, with a burst of input"
-            : scenario.faults.faults.empty() ? ", without faults"
-                                             : "");
+            options.burst ? ", without faults, with a burst of input"
+            : scenario.faults.faults.empty() && !real::has_duplicated_input(scenario) ? ", without faults"
+                                                                                      : "");
   if (batch.origin.empty() || request_.verbose || !request_.real.keep.empty())
     options.progress = [&, label = options.parallel_runs > 1 ? title + ": " : ""](const std::string& stage) {
       ::dprintf(terminal_.number(), "  %s%s\n", label.c_str(), escape::terminal(stage).c_str());

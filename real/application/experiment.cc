@@ -8,8 +8,10 @@
 #include <fstream>
 
 #include "real/application/awaited_results.h"
+#include "real/application/duplicated_input.h"
 #include "real/application/hops.h"
 #include "real/application/http_endpoint.h"
+#include "real/application/input_id.h"
 #include "real/application/registry_service.h"
 #include "real/application/request_input.h"
 #include "real/application/sample.h"
@@ -89,7 +91,12 @@ class ApplicationExperiment final : public Experiment {
                           "use localhost");
     };
     refuse_names("kafka.addresses", spec_.kafka.addresses);
-    for (const ServiceSpec& service : spec_.services) refuse_names("services." + service.name, service.addresses);
+    for (const ServiceSpec& service : spec_.services) {
+      refuse_names("services." + service.name, service.addresses);
+      if (!isolated && service.count > 1)
+        problems.refuse("services." + service.name, "the members of a cluster need networks of their own",
+                        "remove --no-isolation");
+    }
     for (const ProgramSpec& program : spec_.all_programs()) {
       const std::string key = spec_.programs.empty() ? "workers" : "programs." + program.name;
       refuse_names(key, program.addresses);
@@ -120,7 +127,7 @@ class ApplicationExperiment final : public Experiment {
       if (output.partitions != 0) setup.topics.push_back({output.name, output.partitions});
     setup.default_partitions = setup.topics.empty() ? kDefaultPartitions : setup.topics.front().partitions;
     setup.preload_settle = spec_.settle;
-    setup.kafka = application_kafka(scenario(), spec_, setup);
+    if (spec_.kafka.enabled) setup.kafka = application_kafka(scenario(), spec_, setup);
     for (const ServiceSpec& service : spec_.services) {
       RoleSetup& role = setup.roles.emplace_back(RoleSetup{service.name,
                                                            {service.command, service.env, spec_.directory, true},
@@ -128,6 +135,7 @@ class ApplicationExperiment final : public Experiment {
                                                            static_cast<uint16_t>(service.port),
                                                            aliases_of(service)});
       if (service.command.empty()) role.http = {service.status, service.reply};
+      role.relayed = !role.http;
     }
     add_programs(setup);
     if (spec_.flink.given()) add_flink_roles(spec_.flink, spec_.directory, scenario().faults, setup);
@@ -148,6 +156,10 @@ class ApplicationExperiment final : public Experiment {
     if (!samples) return tl::unexpected(samples.error());
     return sample_source(std::move(*samples), run_.reordered);
   }
+
+  std::vector<DuplicatedInput> duplicated_inputs() const override { return duplicated_inputs_of(spec_); }
+
+  std::function<InputId(const InputRecord&)> id_reader() const override { return input_id_reader(spec_); }
 
   std::set<std::string> output_topics(const Activity& activity) const override {
     std::set<std::string> topics;
@@ -236,6 +248,8 @@ class ApplicationExperiment final : public Experiment {
 
   std::vector<scenarios::FailureCause> explain_damage(const Calls& calls, const std::vector<DamagedResult>& damaged,
                                                       const std::vector<TracedResult>& results) const override {
+    if (const std::optional<scenarios::FailureCause> cause = cause_in_duplicates(calls.record(), damaged))
+      return {damaged.size(), *cause};
     return causes_at_hops(spec_, calls, damaged, results);
   }
 
@@ -265,7 +279,7 @@ class ApplicationExperiment final : public Experiment {
                              .aliases = aliases_of(program),
                              .may_finish = spec_.backlog,
                              .in_pipeline = !spec_.programs.empty(),
-                             .passive = run_.passive.contains(program.name)});
+                             .passive = !spec_.kafka.enabled || run_.passive.contains(program.name)});
   }
 
   void report_changed_clients(const std::vector<scenarios::ClientFact>& facts, scenarios::RunResult& run) const {

@@ -41,7 +41,9 @@ const OptionTable& brokers_options() {
   using B = BrokersSpec;
   static const OptionTable table(
       "kafka",
-      {option("brokers", &B::brokers, "The number of brokers. Topics have up to three replicas."),
+      {option("enabled", &B::enabled,
+              "Whether Kafka starts. Without it, a test needs neither Java nor a Kafka installation."),
+       option("brokers", &B::brokers, "The number of brokers. Topics have up to three replicas."),
        option("addresses", &B::addresses,
               "Further addresses of the brokers, each as HOST:PORT. `localhost:9092` and `kafka:9092` always work."),
        option("properties", &B::properties, "Further settings of the brokers, each as KEY=VALUE.")});
@@ -120,6 +122,9 @@ const OptionTable& input_options() {
               "Run this program for each record, which it reads from its standard input. Exit code 0 acknowledges it."),
        option("timeout", &I::timeout, "How long a request or the command may take before its outcome is unknown."),
        option("preload", &I::preload, "Send all records before those of the other inputs, as a table for a join."),
+       option("duplicate", &I::duplicate,
+              "The share of the records that is sent twice, as by an upstream retry, to test that the application "
+              "removes duplicates. The fault-free runs and the search send each record once."),
        option("rate", &I::rate,
               "How fast the records are sent. By default they take 10s, or several checkpoints of a Flink job, at up "
               "to 1000/s.")});
@@ -184,8 +189,11 @@ const OptionTable& service_options() {
   static const OptionTable table(
       "a service",
       {option("command", &S::command, "The program and its arguments. Under root, it runs as the user `nobody`."),
-       option("port", &S::port,
-              "The port on which it listens. Other nodes reach it there as `localhost` and by its name."),
+       option("count", &S::count,
+              "The members of a cluster, which start together. They are the nodes NAME-1, NAME-2 and so on."),
+       option(
+           "port", &S::port,
+           "The port on which it listens. Other nodes also reach that one as `localhost`, and all ports by its name."),
        option("env", &S::env, "Further environment variables, each as NAME=VALUE."),
        option("ready", &S::ready,
               "Text that it prints when it is ready. By default, it is ready when its port accepts."),
@@ -307,6 +315,7 @@ std::optional<Alias> parse_alias(std::string_view text) {
 }
 
 std::vector<Alias> aliases_of(const BrokersSpec& kafka) {
+  if (!kafka.enabled) return {};
   return with_addresses({{"localhost", kProxyPort}, {"kafka", kProxyPort}}, kafka.addresses);
 }
 

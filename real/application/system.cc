@@ -13,8 +13,10 @@
 #include "real/application/schemas.h"
 #include "real/application/spec.h"
 #include "real/application/validation.h"
+#include "real/application/without_kafka.h"
 #include "real/flink/cluster.h"
 #include "real/record/flink_events.h"
+#include "real/record/steps.h"
 #include "scenarios/text/extends.h"
 #include "scenarios/text/field_list.h"
 #include "scenarios/text/fields.h"
@@ -89,12 +91,12 @@ class ApplicationSystem final : public System, public scenarios::SyntaxExtension
 
   Roster roster() const override {
     Roster roster;
-    roster.add({"broker", spec.kafka.brokers}).add({"controller"});
+    if (spec.kafka.enabled) roster.add({"broker", spec.kafka.brokers}).add({"controller"});
     for (const ProgramSpec& program : spec.all_programs()) roster.add({program.name, program.count});
     for (const ProgramSpec& program : spec.programs)
       for (const NodeId node : roster.nodes_of(program.name)) roster.groups["workers"].push_back(node);
     if (spec.flink.given()) add_flink_nodes(spec.flink.facts, roster);
-    for (const ServiceSpec& service : spec.services) roster.add({service.name});
+    for (const ServiceSpec& service : spec.services) roster.add({service.name, service.count});
     roster.add({"client", 1, true}).add({"console", 1, true, true});
     if (!spec.setup.command.empty()) roster.add({spec.setup.name, 1, true, true});
     for (const InputSpec& input : spec.inputs)
@@ -168,6 +170,9 @@ class ApplicationSystem final : public System, public scenarios::SyntaxExtension
     if (reader.reported() == 0)
       for (const SpecMistake& mistake : mistakes_in(spec))
         reader.report(place_of_path(reading.find(""), mistake.path), mistake.message, mistake.hint);
+    if (const Node* const faults = reading.find("faults");
+        faults != nullptr && reader.reported() == 0 && !spec.kafka.enabled)
+      refuse_kafka_faults(*faults, roster(), reader);
     if (reader.reported() == 0) reading.read_faults(roster());
     return false;
   }
@@ -256,9 +261,11 @@ class ApplicationSystem final : public System, public scenarios::SyntaxExtension
 SystemKind make_application_kind() {
   std::vector<EventType> events = flink_event_types();
   events.insert(events.begin(), EventType{.name = "marked", .summary = "A process printed `WAVETANK event marked`."});
-  SystemKind kind = system_kind<ApplicationSystem>("application", std::move(events), {});
+  std::vector<MessageName> messages;
+  for (const ServiceStepName& step : kServiceStepNames) messages.push_back({step.name});
+  SystemKind kind = system_kind<ApplicationSystem>("application", std::move(events), std::move(messages));
   kind.vocabulary = faults::with_wire_steps(kind.vocabulary);
-  kind.summary = "An existing Kafka application, which `wavetank test` runs on real brokers.";
+  kind.summary = "An existing application, which `wavetank test` runs with real brokers and services.";
   return kind;
 }
 

@@ -5,10 +5,12 @@
 
 #include <algorithm>
 #include <cctype>
+#include <iterator>
 
 #include "real/application/contract.h"
 #include "real/application/known_failures.h"
 #include "real/application/request_input.h"
+#include "real/application/without_kafka.h"
 #include "real/run/problems.h"
 #include "real/run/virtual_date.h"
 #include "scenarios/text/name.h"
@@ -58,6 +60,7 @@ class SpecReview {
     for (const OutputSpec& output : spec_.outputs) check_output(output);
     for (const KnownFailureSpec& known : spec_.known_failures)
       for (SpecMistake& mistake : known_failure_mistakes(known)) mistakes_.push_back(std::move(mistake));
+    if (!spec_.kafka.enabled) std::ranges::move(mistakes_without_kafka(spec_), std::back_inserter(mistakes_));
     return std::move(mistakes_);
   }
 
@@ -145,6 +148,16 @@ class SpecReview {
       add({"inputs", input.name, "partitions"}, fmt::format("partitions must be at most {}", kMostPartitions));
     if (input.records > kMostSentRecords) add({"inputs", input.name, "records"}, "records must be at most 10M");
     if (input.rate && input.rate->per_hour == 0) add({"inputs", input.name, "rate"}, "rate must be above 0/s");
+    if (input.duplicate > Probability::never()) check_duplicates(input);
+  }
+
+  void check_duplicates(const InputSpec& input) {
+    const Path path{"inputs", input.name, "duplicate"};
+    if (input.preload) add(path, "a preloaded input is sent before any fault, so it cannot have `duplicate`");
+    if (spec_.guarantee != "exactly_once" &&
+        std::ranges::count(spec_.outputs, "exactly_once", &OutputSpec::guarantee) == 0)
+      add(path, "`duplicate` needs an output that must be exactly once, because at-least-once allows a second result",
+          "give the output from which the application removes duplicates `guarantee: exactly_once`");
   }
 
   void check_service(const ServiceSpec& service) {
@@ -161,8 +174,23 @@ class SpecReview {
       add(path, "the service needs a `port` from 1 to 65535");
     if (service.status < 200 || service.status > 599)
       add({"services", service.name, "status"}, "status must be from 200 to 599");
+    check_cluster(service);
     check_pairs({"services", service.name, "env"}, service.env);
     check_addresses({"services", service.name, "addresses"}, service.addresses, aliases_of(service));
+  }
+
+  void check_cluster(const ServiceSpec& service) {
+    const Path path{"services", service.name, "count"};
+    check_count(path, service.count);
+    if (service.count < 2) return;
+    if (service.command.empty()) add(path, "only a service with a `command` can have several members");
+    for (uint32_t member = 1; member <= std::min(service.count, kMostInstances); ++member)
+      if (const std::string node = fmt::format("{}-{}", service.name, member);
+          std::ranges::count(spec_.services, node, &ServiceSpec::name) +
+              std::ranges::count(spec_.programs, node, &ProgramSpec::name) !=
+          0)
+        add(path, fmt::format("'{}' would name both a member of {} and another server", node, service.name),
+            "rename one of them");
   }
 
   void check_output(const OutputSpec& output) {

@@ -75,6 +75,7 @@ std::vector<scenarios::ClientFact> client_facts(const Record& record, const Acti
       facts.push_back(
           {std::string(polls && reader.name == kRebalanceTimeoutFact ? "max.poll.interval.ms" : reader.name),
            fmt::to_string(fmt::join(found.mapped(), ", "))});
+  if (facts.empty() && !has_brokers(record.header.nodes)) return facts;
   if (std::ranges::count(facts, "offset commits", &scenarios::ClientFact::name) == 0)
     facts.push_back({"offset commits", "none"});
   else if (activity.commit_interval() > 0_s)

@@ -17,8 +17,8 @@ namespace {
 Setup setup_for(const Experiment& experiment, const RealOptions& options) {
   Setup setup = experiment.setup();
   for (RoleSetup& role : setup.roles)
-    role.relayed = (options.relay_services || names_service_steps(experiment.scenario().faults)) && role.port == 0 &&
-                   role.is_service();
+    role.relayed |= (options.relay_services || names_service_steps(experiment.scenario().faults)) && role.port == 0 &&
+                    role.is_service() && !role.command.arguments.empty();
   // Idle threads and the controller's empty records cost CPU time in every virtual second. Later lines take precedence.
   if (options.deterministic)
     setup.kafka.properties.insert(0, "num.network.threads=1\nnum.io.threads=2\nmetadata.max.idle.interval.ms=0\n");
@@ -28,17 +28,25 @@ Setup setup_for(const Experiment& experiment, const RealOptions& options) {
 Record prepared_record(const Experiment& experiment, uint64_t seed, const RealOptions& options) {
   Record record{{.path = experiment.scenario().path,
                  .seed = seed,
-                 .kafka_version = options.kafka.version,
                  .parallel_runs = options.parallel_runs,
                  .strict = options.strict}};
   experiment.prepare(record);
+  // At-least-once allows a second result for a record that was sent twice.
+  if (!experiment.duplicated_inputs().empty()) record.header.strict.without_duplicates.clear();
   return record;
 }
 
-std::unique_ptr<InputSource> open_input(const Experiment& experiment, uint64_t seed) {
-  Result<std::unique_ptr<InputSource>> source = experiment.input(seed);
-  if (!source) abandon(source.error().message, source.error().hint);
-  return std::move(*source);
+/// Counts each input once for each node that has sent it to a service, and once for each that has got it from one.
+int64_t inputs_passed_on(const Record& record) {
+  std::vector<bool> seen(record.input.size() * record.header.nodes.size() * 2);
+  int64_t count = 0;
+  for (const Exchange& exchange : record.exchanges)
+    for (const uint32_t input : exchange.inputs) {
+      const size_t place = (input * record.header.nodes.size() + exchange.client) * 2 + (exchange.reply ? 1 : 0);
+      count += seen[place] ? 0 : 1;
+      seen[place] = true;
+    }
+  return count;
 }
 
 }  // namespace
@@ -50,7 +58,7 @@ Deployment::Deployment(const Experiment& experiment, uint64_t seed, const RealOp
       site_(world, setup_, options.kafka, prepared_record(experiment, seed, options),
             experiment.scenario().system.kind().vocabulary),
       services_(site_),
-      input_(site_, open_input(experiment, seed), options.burst),
+      input_(site_, experiment, options.burst),
       outputs_(experiment.other_outputs(site_)) {
   site_.tasks.emplace_back([this] {
     services_.supervise(any_fault_started());
@@ -61,18 +69,27 @@ Deployment::Deployment(const Experiment& experiment, uint64_t seed, const RealOp
   });
 }
 
-void Deployment::start() {
+void Deployment::start_kafka() {
   options_.progress("starting Kafka " + options_.kafka.version);
+  site_.recorder.record().header.kafka_version = options_.kafka.version;
   services_.start_kafka();
   input_.connect();
   auto topics = std::make_unique<Topics>(site_, experiment_);
   topics_ = topics.get();
   outputs_.insert(outputs_.begin(), std::move(topics));
+}
+
+void Deployment::start() {
+  if (site_.has_kafka()) start_kafka();
   if (setup_.backlog) options_.progress("writing the backlog");
   input_.write_early_input();
   options_.progress("starting the application");
   services_.start_application();
   input_.finish_preloading();
+}
+
+void Deployment::keep_topic_records() {
+  if (topics_ != nullptr) topics_->keep_records();
 }
 
 void Deployment::begin_input() {
@@ -93,16 +110,15 @@ void Deployment::copy_ledger(const std::vector<faults::LedgerEntry>& ledger, siz
     if (ledger[i].ended && !own.ended) site_.annotate(kNoNode, fmt::format("fault {} ended", ledger[i].id));
     own = ledger[i];
   }
+  std::ranges::move(input_.duplicates().ledger(), std::back_inserter(known));
 }
 
 bool Deployment::any_fault_started() {
   return std::ranges::any_of(site_.recorder.record().faults.ledger, &faults::LedgerEntry::started);
 }
 
-const Survey& Deployment::survey(uint32_t in_sync) {
-  Survey survey{.input_complete = input_.complete(), .partitions = topics_->positions()};
-  input_.requests().describe_waiting(survey);
-  for (const std::unique_ptr<Output>& output : outputs_) output->describe_waiting(survey);
+Survey Deployment::surveyed_by_brokers(Survey survey, uint32_t in_sync) {
+  survey.partitions = topics_->positions();
   survey = site_.await([admin = site_.admin, survey, groups = site_.activity().groups_in_use(), in_sync] {
     return admin->complete(survey, groups, in_sync);
   });
@@ -113,27 +129,45 @@ const Survey& Deployment::survey(uint32_t in_sync) {
       state->data_end = position.data_end;
     }
   const NodeId broker = setup_.roster.nodes_of("broker").front();
-  for (const NodePlace& node : setup_.roster.nodes)
-    if (site_.cluster.state(node.id) != NodeState::kUp || is_cut_off(node.id)) survey.absent.push_back(node.id);
   if (survey.outage.empty() && is_cut_off(broker))
     survey.outage = "no worker can reach " + setup_.roster.nodes[broker].name;
+  return survey;
+}
+
+const Survey& Deployment::survey(uint32_t in_sync) {
+  Survey survey{.input_complete = input_.complete()};
+  input_.requests().describe_waiting(survey);
+  for (const std::unique_ptr<Output>& output : outputs_) output->describe_waiting(survey);
+  if (site_.has_kafka()) survey = surveyed_by_brokers(std::move(survey), in_sync);
+  for (const NodePlace& node : setup_.roster.nodes)
+    if (site_.cluster.state(node.id) != NodeState::kUp || is_cut_off(node.id)) survey.absent.push_back(node.id);
   survey.at = site_.now();
   return site_.recorder.record().ending.survey = std::move(survey);
 }
 
-/// From all brokers; or, for a broker, from all workers.
+/// From all brokers; or, for a broker, from all workers. Without Kafka, each service has the part of the brokers.
 bool Deployment::is_cut_off(NodeId node) const {
   const std::vector<RecordedNode>& nodes = site_.activity().nodes();
-  return std::ranges::all_of(setup_.roster.nodes, [&](const NodePlace& other) {
-    const bool peer = nodes[node].role == "broker" ? nodes[other.id].is_program() : other.role == "broker";
-    return !peer || site_.cluster.is_cut(node, other.id) || site_.cluster.is_cut(other.id, node);
+  const auto is_cut_from_all = [&](const auto& is_peer) {
+    return std::ranges::all_of(setup_.roster.nodes, [&](const NodePlace& other) {
+      return !is_peer(nodes[other.id]) || site_.cluster.is_cut(node, other.id) || site_.cluster.is_cut(other.id, node);
+    });
+  };
+  std::vector<std::string> servers;
+  if (site_.has_kafka()) servers.emplace_back("broker");
+  for (const RoleSetup& role : setup_.roles)
+    if (role.is_service() && !site_.has_kafka()) servers.push_back(role.role);
+  if (std::ranges::count(servers, nodes[node].role) != 0)
+    return is_cut_from_all([](const RecordedNode& other) { return other.is_program(); });
+  return std::ranges::any_of(servers, [&](const std::string& role) {
+    return is_cut_from_all([&](const RecordedNode& other) { return other.role == role; });
   });
 }
 
 int64_t Deployment::progress() {
   const Survey& survey = site_.recorder.record().ending.survey;
   const Activity& activity = site_.activity();
-  auto sum = static_cast<int64_t>(input_.requests().acknowledged());
+  auto sum = static_cast<int64_t>(input_.requests().acknowledged()) + inputs_passed_on(site_.recorder.record());
   for (const GroupOffset& each : survey.offsets) sum += each.offset;
   for (const PartitionState& state : survey.partitions) {
     int64_t furthest = 0;
@@ -172,6 +206,7 @@ void Deployment::read_back(bool followed) {
 
 Record Deployment::snapshot() {
   Record copy = site_.recorder.record();
+  input_.duplicates().merge_copies(copy);
   copy.ending.ended = site_.now();
   copy.header.longest_stall = site_.longest_stall;
   copy.logs = site_.cluster.logs();

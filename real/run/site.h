@@ -7,6 +7,7 @@
 
 #include "real/kafka/servers.h"
 #include "real/progress/silence.h"
+#include "real/proxy/input_ids.h"
 #include "real/run/recorder.h"
 
 namespace wavetank::real {
@@ -18,6 +19,7 @@ struct Site {
 
   Time now() const { return cluster.now(); }
   const Activity& activity() const { return recorder.activity(); }
+  bool has_kafka() const { return has_brokers(activity().nodes()); }
   /// WAVETANK_SHARED.
   std::filesystem::path shared_folder() const { return world.sandbox.folder / "shared"; }
   /// What all processes get, as NAME=VALUE.
@@ -49,7 +51,8 @@ struct Site {
   const World& world;
   const Setup& setup;
   KafkaServers kafka;
-  std::shared_ptr<Admin> admin;
+  std::shared_ptr<Admin> admin;  ///< null without Kafka
+  InputIds ids;                  ///< of the records that were sent so far
   Recorder recorder;
   ProcessCluster cluster;
   std::vector<std::function<void()>> tasks;  ///< none may block

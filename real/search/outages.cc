@@ -48,8 +48,9 @@ class OutageSet {
     for (const Profile& program : programs)
       if (const Profile::Step* const write = program.step("Produce"); write != nullptr && !program.step("EndTxn"))
         add(program, "no write reaches the brokers", lost_writes(*write), nullptr);
-    add(whole, "all workers are cut off from the brokers",
-        {"outage", {}, "partition", {{"groups", {"workers", "brokers"}}}}, nullptr);
+    if (whole.brokers > 0)
+      add(whole, "all workers are cut off from the brokers",
+          {"outage", {}, "partition", {{"groups", {"workers", "brokers"}}}}, nullptr);
     std::ranges::stable_sort(trials_, {}, &Trial::rank);
     return std::move(trials_);
   }
@@ -116,6 +117,7 @@ std::vector<Trial> outage_trials(const SearchSubject& subject, Duration longest)
 
 std::vector<std::string> untried_outages(const SearchSubject& subject, Duration longest, bool deterministic) {
   if (longest == 0_s) return {"No long outage was tried, because --longest-outage is 0s."};
+  if (subject.profile.brokers == 0) return {"No long outage of a service was tried."};
   std::vector<std::string> sentences;
   if (!deterministic) {
     std::vector<std::string> faults;

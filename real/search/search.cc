@@ -50,7 +50,10 @@ uint32_t most_runs(const SearchSubject& subject, const SearchSettings& settings)
 }
 
 SearchScope scope_of_search(const SearchSubject& subject, const SearchSettings& settings) {
-  SearchScope scope{{subject.profile.workers, 1}, settings.options.isolated, {}, settings.longest_error};
+  SearchScope scope{{subject.profile.workers, std::min(subject.profile.brokers, 1U)},
+                    settings.options.isolated,
+                    {},
+                    settings.longest_error};
   if (const ApplicationSpec* const application = application_of(subject.scenario))
     for (const ServiceSpec& service : application->services)
       if (service.command.empty()) scope.built_in_services.push_back(service.name);
@@ -311,9 +314,9 @@ class Search {
       if (reduced)
         agenda_.trial(index).shape.brokers = profile.brokers;
       else if (board_.claim(index))
-        agenda_.conclude(
-            index, single ? State::kNoEffect : State::kDoubtful,
-            fmt::format("with {} workers and {} brokers, and no fault: {}", shape.workers, shape.brokers, trouble));
+        agenda_.conclude(index, single ? State::kNoEffect : State::kDoubtful,
+                         fmt::format("with {} workers{}, and no fault: {}", shape.workers,
+                                     shape.brokers == 0 ? "" : fmt::format(" and {} brokers", shape.brokers), trouble));
     }
   }
 
@@ -397,7 +400,8 @@ Result<SearchResult> search_for_failure(const SearchSubject& subject, SearchSett
   SearchResult& result = context->result;
   settings.tell(
       fmt::format("Searching. The standard set has {}.", quantity(context->agenda.standard_count(), "fault")));
-  const bool with_outages = settings.options.deterministic && settings.longest_outage > 0_s;
+  const bool with_outages =
+      settings.options.deterministic && settings.longest_outage > 0_s && subject.profile.brokers > 0;
   const bool combines_later = with_outages && std::exchange(context->options.combinations, false);
   Search search(*context);
   search.run();
