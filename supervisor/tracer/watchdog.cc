@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <csignal>
 #include <cstdio>
+#include <utility>
 
 #include "supervisor/failure.h"
 
@@ -37,10 +38,12 @@ void Watchdog::restart() {
   first_cpu_time_.reset();
   asleep_ = 0_s;
   searches_ = 0;
+  has_ticked_ = false;
 }
 
 bool Watchdog::inspect(const Thread& thread) {
-  if (thread.process->is_harness) return false;
+  // Nearly every thread makes a call before the next tick, so the first one reads nothing.
+  if (thread.process->is_harness || !std::exchange(has_ticked_, true)) return false;
   // The file of the process would add up all its threads.
   const std::string stat = process_file(thread.tid, fmt::format("task/{}/stat", thread.tid));
   char state = 0;
@@ -53,12 +56,12 @@ bool Watchdog::inspect(const Thread& thread) {
   const Duration computed = cpu_time - *first_cpu_time_;
   if (state != 'R' && state != 'D') asleep_ += kWatchdogPeriod;
   if (computed > limit_)
-    throw Uncontrollable(fmt::format(
-        "{} computed for {} without a system call. It may be in a busy wait that counts its rounds, which never ends "
-        "in "
-        "virtual time: other threads run only when it makes a call such as sched_yield, reads the clock, or spins in a "
-        "loop that changes nothing",
-        thread.process->program, to_string(limit_)));
+    throw Uncontrollable(
+        fmt::format("{} computed for {} without a system call. It may be in a busy wait that counts its rounds, which "
+                    "never ends in virtual time: other threads run only when it makes a call such as sched_yield, "
+                    "reads the clock, or spins in a "
+                    "loop that changes nothing",
+                    thread.process->program, to_string(limit_)));
   if (asleep_ > limit_)
     throw Uncontrollable(fmt::format("{} waits in system call {} in a way that virtual time does not support",
                                      thread.process->program, std::atoi(process_file(thread.tid, "syscall").c_str())));

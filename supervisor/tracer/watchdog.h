@@ -28,6 +28,7 @@ class Watchdog {
   std::optional<Duration> first_cpu_time_;
   Duration asleep_;
   int searches_ = 0;
+  bool has_ticked_ = false;
 };
 
 }  // namespace wavetank::supervisor
