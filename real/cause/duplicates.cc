@@ -71,6 +71,12 @@ class DuplicateReview {
     if (pause != nullptr) story_.show(pause).show(calls_.event_of(process, ProcessEvent::Kind::kResumed, pause->at));
   }
 
+  /// Of the process that wrote the first copy; null if it was still running at the second fetch.
+  const ProcessEvent* end_before_replay() const {
+    const ProcessEvent* const end = writers_[0]->by != fetches_[1]->by ? calls_.end_of(writers_[0]->by) : nullptr;
+    return end != nullptr && end->at < fetches_[1]->done() ? end : nullptr;
+  }
+
   Explanation replay() {
     const Call& write = *writers_[0];
     const auto [end, offsets] = commit_of(write);
@@ -78,7 +84,8 @@ class DuplicateReview {
       return call.by == fetches_[1]->by && call.done() <= fetches_[1]->done() && call.sent() > fetches_[0]->done() &&
              entry_for(call.reply, partition_) != nullptr;
     });
-    story_.show(fetches_[0]).show(batches_[0]).show(fetches_[1]).show(batches_[1]);
+    const bool only_repeated = write.request->transaction.empty() && end_before_replay() == nullptr;
+    story_.show(fetches_[0]).show(batches_[0]).show(fetches_[1]).show(batches_[1], only_repeated);
     show_pause(write.by, fetches_[0]->done());
     if (write.request->transaction.empty() || (end != nullptr && offsets == nullptr)) return without_offset(end, asked);
     if (end == nullptr || asked == nullptr || asked->done() > end->done()) return std::nullopt;
@@ -132,9 +139,8 @@ class DuplicateReview {
   Explanation without_offset(const Call* end, const Call* asked) {
     const Call& write = *writers_[0];
     const bool transactional = !write.request->transaction.empty();
-    const ProcessEvent* const ended = write.by != fetches_[1]->by ? calls_.end_of(write.by) : nullptr;
     if (transactional) story_.show(end, true);
-    return story_.show(ended != nullptr && ended->at < fetches_[1]->done() ? ended : nullptr, !transactional)
+    return story_.show(end_before_replay(), !transactional)
         .show(asked)
         .say(fmt::format("{} wrote the result of {} {}.", name_of_writer(0), place_text(input_),
                          transactional ? "in a transaction, and committed that without the record's offset"
