@@ -110,9 +110,10 @@ struct ProcessEvent {
 
 /// What virtual time shows of a node's files from time 0 on.
 struct DiskEvent {
-  /// The first three are recorded once for each node. The others are the effects of `power_off` and `fail_disk`.
-  enum class Kind : uint8_t { kWrites, kSyncs, kWritesOutside, kLost, kFailed };
-  BOOST_DESCRIBE_NESTED_ENUM(Kind, kWrites, kSyncs, kWritesOutside, kLost, kFailed)
+  /// The first three are recorded once for each node. The next two are the effects of `power_off` and `fail_disk`.
+  /// Wall time shows only kFound: a file that a program had in its own or in the shared folder at the end.
+  enum class Kind : uint8_t { kWrites, kSyncs, kWritesOutside, kLost, kFailed, kFound };
+  BOOST_DESCRIBE_NESTED_ENUM(Kind, kWrites, kSyncs, kWritesOutside, kLost, kFailed, kFound)
   Time at;
   NodeId node = kNoNode;
   Kind kind = Kind::kWrites;

@@ -7,6 +7,7 @@
 #include <iterator>
 
 #include "real/record/flow.h"
+#include "real/run/found_files.h"
 #include "real/run/machines.h"
 #include "real/run/problems.h"
 #include "wavetank/system.h"
@@ -210,6 +211,7 @@ Record Deployment::snapshot() {
   copy.ending.ended = site_.now();
   copy.header.longest_stall = site_.longest_stall;
   copy.logs = site_.cluster.logs();
+  if (!options_.deterministic) add_found_files(site_.world.sandbox.folder, copy);
   secrets_.hide(copy);
   return copy;
 }
