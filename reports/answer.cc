@@ -181,12 +181,7 @@ std::vector<std::string> harm_clauses(const RunResult& run) {
   // The test of an application compares results, and has no account of its input.
   uint64_t lost = 0;
   for (const Finding& finding : run.findings) lost += run.real && !run.accounting ? finding.lost : 0;
-  const bool may_come = std::ranges::any_of(run.findings, [](const Finding& each) {
-    return each.lost > 0 && each.summary.find(" missing after ") != std::string::npos;
-  });
-  if (lost > 0)
-    clauses.push_back(
-        fmt::format("{} {} {}", counted(lost, "result"), lost == 1 ? "was" : "were", may_come ? "missing" : "lost"));
+  if (lost > 0) clauses.push_back(fmt::format("{} {} missing", counted(lost, "result"), lost == 1 ? "was" : "were"));
   if (const uint64_t duplicates = duplicates_of(run); duplicates > 0)
     clauses.push_back(fmt::format("{} {} duplicated", counted(duplicates, "result"), duplicates == 1 ? "was" : "were"));
   return clauses;

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "reports/terminal.h"
-#include "scenarios/real_run.h"
+#include "scenarios/result.h"
 
 namespace wavetank::reports {
 

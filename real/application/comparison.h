@@ -7,6 +7,7 @@
 //   {"id": 7, "n": 2}, and `n` is a count  lower
 //   {"id": 7, "n": 4}, and `n` is a count  higher
 //   either of these, if `n` has no role    changed
+// The rulings then say which of these the output's guarantee allows.
 #pragma once
 
 #include <set>

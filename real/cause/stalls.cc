@@ -187,8 +187,10 @@ class StallReview {
   Explanation unsent_offsets(Incarnation process) {
     const Call* const added = calls_.last("AddOffsetsToTxn", [&](const Call& call) { return call.by == process; });
     if (added == nullptr || !added->acknowledged() || !is_long_ago(added->sent())) return std::nullopt;
-    for (const char* api : {"TxnOffsetCommit", "EndTxn", "FindCoordinator"})
-      if (follows(*added, api)) return std::nullopt;
+    if (follows(*added, "TxnOffsetCommit") || follows(*added, "EndTxn")) return std::nullopt;
+    // A client that still looks for its coordinator is not idle.
+    const Call* const lookup = calls_.last("FindCoordinator", [&](const Call& call) { return call.by == process; });
+    if (lookup != nullptr && (!lookup->acknowledged() || !is_long_ago(lookup->sent()))) return std::nullopt;
     return story_.show(added)
         .note(record_.ending.ended, process.node, "has sent no TxnOffsetCommit", true)
         .say(fmt::format("The last AddOffsetsToTxn of {0} succeeded. In the {1} that followed, {0} neither sent the "

@@ -74,7 +74,7 @@ std::vector<std::string> move_flink(std::vector<MovedFolder>& folders, const Com
   // The launcher's jar has the time of its compilation, and its classes do not.
   std::vector<std::string> variables{
       "WAVETANK_FLINK_LAUNCHER=" + move_folder(folders, "launcher", jars[0].parent_path() / "classes"),
-      "FLINK_HOME=" + move_folder(folders, "flink", libraries.parent_path()),
+      "FLINK_HOME=" + move_folder(folders, "flink-home", libraries.parent_path()),
       "JAVA_HOME=" + java.parent_path().parent_path().string()};
   for (size_t i = 2; i < jars.size(); ++i)
     if (jars[i].parent_path() != libraries) move_folder(folders, "jars", jars[i].parent_path());

@@ -94,7 +94,7 @@ scenarios::RealSearch Agenda::summary() const {
     auto fault = std::ranges::find(search.faults, description, &scenarios::SearchedFault::description);
     if (fault == search.faults.end())
       fault = search.faults.insert(fault, {"combinations", description, State::kNotTried, false});
-    if (fault->state == State::kFailed || scenarios::is_unconfirmed(*fault)) continue;
+    if (fault->state == State::kFailed || fault->state == State::kKnown || scenarios::is_unconfirmed(*fault)) continue;
     fault->state = State::kDoubtful;
     fault->reason = std::string(scenarios::kFailedOnce) + " in an earlier search";
   }

@@ -26,7 +26,6 @@ constexpr std::string_view kProgressTitle = "# The progress of `wavetank test --
 constexpr std::pair<std::string_view, scenarios::SearchedFault::State> kProgressStates[] = {
     {"passed", scenarios::SearchedFault::State::kPassed},
     {"no-effect", scenarios::SearchedFault::State::kNoEffect},
-    {"known", scenarios::SearchedFault::State::kKnown},
     {"failed", scenarios::SearchedFault::State::kFailed}};
 
 /// Source, compiled code or configuration. JSON and XML count only by name, because reports are written in them.
@@ -164,6 +163,7 @@ std::string fingerprint_of(const Experiment& experiment) {
   add_libraries(experiment.setup().roles, hash);
   if (ApplicationSpec* const spec = application_of(scenario)) {
     spec->clients.clear();
+    spec->known_failures.clear();  // a fault with a known failure is tried again in each search
     spec->settle = {};
     for (InputSpec& input : spec->inputs) {
       input.records = 0;  // a search chooses it by the measured capacity
@@ -214,6 +214,9 @@ Result<void> ProgressFile::add(const std::string& fingerprint, const scenarios::
           std::ranges::count(lines_, line) == 0)
         lines_.push_back(std::move(line));
     }
+  for (const scenarios::SearchedFault& fault : search.faults)
+    if (fault.state == scenarios::SearchedFault::State::kKnown)
+      std::erase(lines_, fmt::format("{} failed {}", fingerprint, fault.description));
   // After a pass, the next search begins anew, so that a file in a CI cache cannot stand in for all later tests.
   if (std::ranges::all_of(search.faults, [](const scenarios::SearchedFault& fault) {
         return fault.state == scenarios::SearchedFault::State::kPassed ||

@@ -64,9 +64,8 @@ std::vector<scenarios::KnownFailure> known_failures_not_seen(const scenarios::Sc
   if (spec == nullptr) return unseen;
   for (const KnownFailureSpec& known : spec->known_failures) {
     const auto may_show_it = [&](const scenarios::SearchedFault& fault) {
-      // A fault that an earlier search has settled does not say which known failure it had.
       if (fault.state == kKnown)
-        return fault.known.empty() || std::ranges::count(fault.known, known.name, &scenarios::KnownFailure::name) != 0;
+        return std::ranges::count(fault.known, known.name, &scenarios::KnownFailure::name) != 0;
       const auto trial = std::ranges::find(trials, fault.description, &Trial::description);
       return fault.state != kPassed && fault.state != kNoEffect &&
              (trial == trials.end() || applies_to(known, faults_of_trial(*trial)));

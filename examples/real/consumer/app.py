@@ -14,7 +14,9 @@ parser.add_argument("--forget-state", action="store_true", help="do not restore 
 flags = parser.parse_args()
 
 kafka = {"bootstrap.servers": os.environ["KAFKA_BOOTSTRAP_SERVERS"]}
-producer = Producer({**kafka, "transactional.id": os.environ["WAVETANK_NODE"], "transaction.timeout.ms": 10_000})
+# With its default recovery strategy, librdkafka 2.16 can hang in send_offsets_to_transaction() after a reset.
+producer = Producer({**kafka, "transactional.id": os.environ["WAVETANK_NODE"], "transaction.timeout.ms": 10_000,
+                     "metadata.recovery.strategy": "none"})
 consumer = Consumer({**kafka, "group.id": "numbering", "enable.auto.commit": False, "auto.offset.reset": "earliest",
                      "session.timeout.ms": 6000, "heartbeat.interval.ms": 1000})
 counts: dict[int, Counter[str]] = {}  # by partition; small enough to be committed as the metadata of its offset
