@@ -53,7 +53,7 @@ class ContractTest(RecordCase):
             for scale in (1, 10):
                 def lowest(cents, scale=scale):
                     return scale * min(cents)
-                run = self.judge(FAILED, by_product(lowest, OFFERS, column), by_product(lowest, without(CHEAPEST), column))
+                run = self.judge(FAILED, *(by_product(lowest, each, column) for each in (OFFERS, without(CHEAPEST))))
                 self.assertEqual(terms(run)["minimums", column], "proven")
 
     def test_a_lost_maximum_fails_and_so_does_one_that_is_too_high(self):
@@ -76,7 +76,8 @@ class ContractTest(RecordCase):
     def test_a_proven_count_or_sum_may_be_higher_but_not_lower(self):
         for aggregate, key in ((len, "counts"), (sum, "sums")):
             for shape in (by_product, running, by_window):
-                self.assertEqual(terms(self.judge(PASSED, shape(aggregate), shape(aggregate, REPLAYED)))[key, "x"], "proven")
+                run = self.judge(PASSED, shape(aggregate), shape(aggregate, REPLAYED))
+                self.assertEqual(terms(run)[key, "x"], "proven")
                 self.judge(FAILED, shape(aggregate), shape(aggregate, without(TEA[1])))
         self.judge(FAILED, by_product(len), by_product(len, REPLAYED), output=EXACTLY_ONCE)
 

@@ -16,7 +16,7 @@ LOSS = copies(), copies(OFFERS[1:])
 
 
 def known(*entries):
-    return "known_failures: {" + ", ".join(f"k{i}: {{{each}, reason: See ticket 7.}}" for i, each in enumerate(entries)) + "}"
+    return "known_failures:" + "".join(f"\n  k{i}: {{{each}, reason: Ticket 7.}}" for i, each in enumerate(entries))
 
 
 def stored(name, settings=""):
@@ -41,6 +41,13 @@ class KnownFailuresTest(RecordCase):
     def test_a_cause_is_accepted_only_under_its_kind_of_fault(self):
         self.report(FAILED, stored("causes/early-commit.pool", known("cause: early-commit, fault: delay")))
         self.report(FAILED, stored("causes/early-commit.pool", known("cause: no-acks, fault: kill")))
+
+    def test_an_accepted_cause_must_explain_every_damaged_result(self):
+        early_commit = known("cause: early-commit, fault: stop")
+        self.report(PASSED, stored("causes/early-commit.collector", early_commit))
+        run = self.report(FAILED, stored("causes/dropped-at-rebalance", early_commit))
+        self.assertEqual([line.split("{")[1].split(",")[0] for line in run["real"]["acceptance"][1:]],
+                         ["cause: dropped-at-rebalance"])
 
     def test_an_unknown_cause_is_accepted_only_for_one_fault_and_check(self):
         self.judge(PASSED, *LOSS, settings=known("check: at-least-once, fault: crash"))

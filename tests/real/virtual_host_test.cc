@@ -83,8 +83,8 @@ TEST(VirtualHost, flink_and_the_jars_of_its_job_get_fixed_paths) {
   const MinimalEnvironment environment = mine.flink_environment();
   FactNames folders;
   for (const MovedFolder& each : environment.folders) folders.push_back(each.name);
-  EXPECT_EQ(folders, (FactNames{"directory", "kafka", "launcher", "flink", "jars"}));
-  EXPECT_EQ(std::ranges::count(environment.variables, "FLINK_HOME=/dev/shm/host/flink"), 1);
+  EXPECT_EQ(folders, (FactNames{"directory", "kafka", "launcher", "flink-home", "jars"}));
+  EXPECT_EQ(std::ranges::count(environment.variables, "FLINK_HOME=/dev/shm/host/flink-home"), 1);
   EXPECT_EQ(environment.variables, UsersCopy().flink_environment().variables);
 }
 
