@@ -11,6 +11,7 @@
 #include "env/escape.h"
 #include "program/real_search.h"
 #include "real/application/duplicated_input.h"
+#include "real/application/known_failures.h"
 #include "real/application/without_kafka.h"
 #include "real/flink/cluster.h"
 #include "real/flink/installation.h"
@@ -76,6 +77,7 @@ class ApplicationTest {
     if (searches()) return run_search(request_, subject(), origin(), runs_, std::move(suite));
     scenarios::SuiteResult faulty =
         runs_.run({.scenarios = {scenario_}, .seeds = request_.seeds, .max_fail = request_.max_fail});
+    remark += real::unused_known_failures(scenario_, faulty.runs);
     // Each shard has made its own runs without faults, and merging would take them for one run with two results.
     return request_.shard.index > 1 && scenarios::exit_code(suite) == kHeld
                ? faulty

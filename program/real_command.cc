@@ -15,6 +15,7 @@
 #include "cli/sweep_command.h"
 #include "env/calendar.h"
 #include "env/escape.h"
+#include "env/text.h"
 #include "io/checksum.h"
 #include "io/output_file.h"
 #include "program/application_test.h"
@@ -147,6 +148,9 @@ Result<scenarios::SuiteResult> judge_stored(const std::string& path, const real:
   scenarios::SuiteResult suite{this_build(), to_iso8601(record.header.began_unix_ms / 1000 * 1'000'000'000)};
   scenarios::RunResult& run = suite.runs.emplace_back(real::judge(*experiment_of(*read.scenario, stored), record));
   real::accept_known_failures(*read.scenario, run);
+  if (!read.scenario->faults.faults.empty())
+    for (std::string& line : lines_of(real::unused_known_failures(*read.scenario, suite.runs)))
+      run.caveats.push_back(std::move(line));
   run.command = "wavetank report " + escape::shell(path);
   if (run.real) run.real->record = path;
   suite.scenarios.push_back(scenarios::judge(asked_of_real(*read.scenario), {&run}, true));

@@ -23,7 +23,9 @@ std::string term_phrase(const std::string& key, const std::vector<std::string>& 
   if (key == "identity") return "identified by " + names;
   if (key == "idempotency_key") return "repetitions under one " + names + " count once";
   if (key == "ignore") return "not compared: " + names;
-  return fmt::format("{}: {}", key, names);
+  if (key == "exact") return names + " must be exact";
+  if (values.size() > 1) return fmt::format("{} are {}", names, key);
+  return fmt::format("{} is {} {}", names, key == "averages" ? "an" : "a", key.substr(0, key.size() - 1));
 }
 
 std::string contract_line(const std::string& output, const std::vector<ContractTerm>& contract) {
@@ -70,6 +72,14 @@ std::vector<std::string> contract_lines(const std::vector<ContractTerm>& contrac
     if (i == 0 || contract[i].output != contract[i - 1].output)
       lines.push_back(contract_line(contract[i].output, contract));
   return lines;
+}
+
+std::vector<std::string> contract_sentences(const scenarios::SuiteResult& suite) {
+  std::vector<std::string> sentences;
+  if (suite.runs.empty()) return sentences;
+  if (const std::optional<scenarios::RealRun>& real = suite.runs.front().real)
+    for (const std::string& line : contract_lines(real->contract)) sentences.push_back("Contract of " + line);
+  return sentences;
 }
 
 std::vector<std::string> known_failure_sentences(const scenarios::SuiteResult& suite) {

@@ -10,6 +10,8 @@ namespace wavetank::reports {
 
 /// One for each output: "payments: exactly once (default); each result counts, identified by `id` (proven)".
 std::vector<std::string> contract_lines(const std::vector<scenarios::ContractTerm>& contract);
+/// The same as sentences, for the first run of a test, which has no faults.
+std::vector<std::string> contract_sentences(const scenarios::SuiteResult& suite);
 
 /// One for each known failure that has occurred, with how often and its reason, and one for each that no longer does.
 std::vector<std::string> known_failure_sentences(const scenarios::SuiteResult& suite);

@@ -172,10 +172,7 @@ std::string render_searches(const Contents& contents, const TerminalOptions& opt
   const Ink ink(options.color);
   std::string text;
   for (const scenarios::RealSearch& search : suite.real_searches) text += "\n" + search_text(search, options);
-  std::vector<std::string> lines;
-  if (!suite.runs.empty() && suite.runs.front().real)
-    for (const std::string& line : contract_lines(suite.runs.front().real->contract))
-      lines.push_back("Contract of " + line);
+  std::vector<std::string> lines = contract_sentences(suite);
   for (std::string& known : known_failure_sentences(suite)) lines.push_back(std::move(known));
   if (!lines.empty()) text += "\n";
   for (const std::string& line : lines) text += wrapped(escape::terminal(line) + "\n", options.width());

@@ -311,8 +311,9 @@ std::string render_suite(const Contents& contents, const TerminalOptions& option
   for (const RunResult& run : suite.runs)
     if (const std::string prediction = prediction_text(run); !prediction.empty())
       text += fmt::format("\n{}, seed {}\n{}", escape::terminal(run.scenario), run.seed, prediction);
-  for (const std::string& known : known_failure_sentences(suite))
-    text += wrapped(escape::terminal(known) + "\n", options.width());
+  for (const auto sentences : {contract_sentences, known_failure_sentences})
+    for (const std::string& sentence : sentences(suite))
+      text += wrapped(escape::terminal(sentence) + "\n", options.width());
   if (has_real_runs(suite)) text += wrapped(fmt::format("\n{}\n", real_run_note(suite.runs)), options.width());
   if (suite.exploration) {
     text += "\n" + ink.strong("Exploration") + "\n";

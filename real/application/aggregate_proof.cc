@@ -175,7 +175,9 @@ class AggregateProver {
         if (time) values.insert(*time);
         return time.has_value();
       };
-      if (!keys.contains(column) && std::ranges::all_of(rows_, add) && values.size() > 1)
+      if (keys.contains(column) || !std::ranges::all_of(rows_, add)) continue;
+      // A window that aggregates anything has several input records.
+      if (values.size() > 1 && values.size() * 3 <= input_.index().size() * 2)
         ranked.emplace_back(*values.begin() < 1e11L, values.size(), column);
     }
     std::ranges::sort(ranked);

@@ -74,6 +74,9 @@ class Comparer {
       take_earlier_updates(excess_, "additional");
     }
     const auto differ = [&](const Row& wanted, const Row& found) { add_difference(wanted, found); };
+    for (const std::string& column : missing_.empty() ? std::vector<std::string>() : possible_keys())
+      pair_rows(
+          missing_, excess_, [&](const Row& row) { return std::optional(identity_with(column, row)); }, differ);
     pair_rows(
         missing_, excess_, [&](const Row& row) { return std::optional(contract_.identity_of(row.fields)); }, differ);
     if (!events)
@@ -101,6 +104,26 @@ class Comparer {
     for (Row& row : rows)
       for (const std::string& field : fields) row.fields.erase(field);
     return rows;
+  }
+
+  Fields identity_with(const std::string& column, const Row& row) const {
+    Fields identity = contract_.identity_of(row.fields);
+    if (const auto field = row.fields.find(column); field != row.fields.end()) identity.insert(*field);
+    return identity;
+  }
+
+  /// Where the other fields do not tell the results apart: the numbers without a role that do, as a histogram's bucket.
+  std::vector<std::string> possible_keys() const {
+    const auto tells_apart = [&](const std::string& column) {
+      std::set<Fields> identities;
+      return std::ranges::all_of(expected_,
+                                 [&](const Row& row) { return identities.insert(identity_with(column, row)).second; });
+    };
+    std::vector<std::string> columns;
+    if (tells_apart({})) return columns;
+    for (const auto& [column, term] : contract_.computed)
+      if (term.certain() == ColumnRole::kUnknown && tells_apart(column)) columns.push_back(column);
+    return columns;
   }
 
   std::vector<Row> missing_without(const std::set<std::string>& fields) const {
@@ -310,16 +333,20 @@ class Comparer {
     names.insert(found.fields.begin(), found.fields.end());
     std::vector<std::string> parts;
     std::map<std::string, Deviation> deviations;
-    if (const std::optional<size_t> cause = contract_.cause_of(wanted.fields, input_))
-      result_.wrong_inputs.push_back(*cause);
     for (const auto& [name, value] : names) {
       const FieldValue* const is = found.fields.contains(name) ? &found.fields.at(name) : nullptr;
       const FieldValue* const should = wanted.fields.contains(name) ? &value : nullptr;
       if (is != nullptr && should != nullptr && *is == *should) continue;
+      if (is != nullptr && should != nullptr && contract_.computed.contains(column_of(name)) &&
+          differs_by_rounding(*is, *should))
+        continue;
       parts.push_back(fmt::format("{} {}, expected {}", name, shown_value(is, should), shown_value(should, is)));
       Deviation& known = deviations[column_of(name)];
       known = std::max(known, deviation_of(contract_, column_of(name), is, should));
     }
+    if (parts.empty()) return;
+    if (const std::optional<size_t> cause = contract_.cause_of(wanted.fields, input_))
+      result_.wrong_inputs.push_back(*cause);
     const Deviation worst = deviation_of_result(contract_, deviations);
     for (const auto& [column, deviation] : deviations)
       if (worst == Deviation::kUnexplained && deviation == worst) result_.changed_fields.insert(column);

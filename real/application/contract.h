@@ -52,6 +52,8 @@ struct OutputContract {
   std::map<std::string, ColumnTerm> computed = {};      ///< the columns of numbers that the application computes
   std::vector<std::string> exact = {};                  ///< the fields that the scenario lists as such
   std::map<std::string, std::string> identifying = {};  ///< the input column that each was copied from
+  std::string group_count = {};  ///< a count of exactly the input records that `group_sums` add up
+  std::set<std::string> group_sums = {};
   // These three are guesses, so a difference in one of their columns alone is a doubt.
   std::set<std::string> serials = {};   ///< columns that may be a database's serial number
   std::set<std::string> counters = {};  ///< columns that may number the results of a process, or follow its clock

@@ -129,7 +129,7 @@ OutputSpec with_contract(const JudgedOutput& output, const InputIndex& input) {
     if (term.source == TermSource::kProven && !(is_plain && state_term(term, output, has_identity, spec)))
       proven.push_back(term);
   }
-  if (!proven.empty()) spec.comments.push_back(settings_comment("also shown by the runs without faults", proven));
+  if (!proven.empty()) spec.comments.push_back(settings_comment("also proven, which needs no key", proven));
   if (!guessed.empty())
     spec.comments.push_back(settings_comment("guessed; add what is right to the line above", guessed));
   return spec;

@@ -7,13 +7,9 @@
 namespace wavetank::real {
 namespace {
 
-/// Floating-point addition in another order changes a sum by about 1e-16 of its size for each addend.
-constexpr long double kRoundingShare = 1e-10L;
-
-bool differs_by_rounding(long double found, long double expected) {
-  const bool whole = found == std::floor(found) && expected == std::floor(expected);
-  return !whole && std::abs(found - expected) <= kRoundingShare * std::abs(expected);
-}
+/// Floating-point addition in another order changes a sum by about 1e-16 of its size for each addend. A cent is
+/// more than this share of any sum below 1e11.
+constexpr long double kRoundingShare = 1e-13L;
 
 Deviation deviation_of_number(const OutputContract& contract, ColumnTerm term, bool is_lower) {
   // With state that survives a crash, a replayed result can already have the extreme of later input.
@@ -28,6 +24,14 @@ Deviation deviation_of_number(const OutputContract& contract, ColumnTerm term, b
 
 }  // namespace
 
+bool differs_by_rounding(const FieldValue& found, const FieldValue& expected) {
+  const std::optional<long double> is = number_in(found.text);
+  const std::optional<long double> should = number_in(expected.text);
+  if (!is || !should || found.type != expected.type || *is == *should) return false;
+  const bool whole = *is == std::floor(*is) && *should == std::floor(*should);
+  return !whole && std::abs(*is - *should) <= kRoundingShare * std::abs(*should);
+}
+
 Deviation deviation_of(const OutputContract& contract, const std::string& column, const FieldValue* found,
                        const FieldValue* expected) {
   if (is_listed(column, contract.exact)) return Deviation::kImpossible;
@@ -36,7 +40,8 @@ Deviation deviation_of(const OutputContract& contract, const std::string& column
     return Deviation::kUnexplained;
   const std::optional<long double> is = number_in(found->text);
   const std::optional<long double> should = number_in(expected->text);
-  if (!is || !should || *is == *should || differs_by_rounding(*is, *should)) return Deviation::kUnexplained;
+  if (!is && should && term->second.certain() != ColumnRole::kUnknown) return Deviation::kImpossible;
+  if (!is || !should || *is == *should) return Deviation::kUnexplained;
   return deviation_of_number(contract, term->second, *is < *should);
 }
 
@@ -48,7 +53,11 @@ Deviation deviation_of_result(const OutputContract& contract, const std::map<std
   for (const auto& [column, deviation] : columns) {
     const auto term = contract.computed.find(column);
     const bool average = term != contract.computed.end() && term->second.certain() == ColumnRole::kAverage;
-    if (!(replayed && average)) worst = std::max(worst, deviation);
+    if (!(replayed && average && deviation == Deviation::kUnexplained)) worst = std::max(worst, deviation);
+    // A replay that raises a sum raises its count too.
+    if (contract.group_sums.contains(column) && !contract.group_count.empty() &&
+        !columns.contains(contract.group_count))
+      worst = std::max(worst, Deviation::kImpossible);
   }
   return worst;
 }

@@ -17,6 +17,9 @@ enum class Deviation : uint8_t {
   kLower,        ///< a count, a sum or a maximum lacks input
 };
 
+/// As two floating-point sums of the same numbers in another order do. That is no difference.
+bool differs_by_rounding(const FieldValue& found, const FieldValue& expected);
+
 /// `found` and `expected` differ. Null stands for a missing field.
 Deviation deviation_of(const OutputContract& contract, const std::string& column, const FieldValue* found,
                        const FieldValue* expected);

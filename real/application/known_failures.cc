@@ -7,32 +7,60 @@
 #include <algorithm>
 #include <set>
 
+#include "env/escape.h"
 #include "env/text.h"
 #include "real/application/terms.h"
 #include "real/cause/known_patterns.h"
+#include "real/run/duplicates.h"
 #include "scenarios/text/name.h"
 #include "scenarios/text/yaml_text.h"
 
 namespace wavetank::real {
 namespace {
 
-/// One of the two members is empty.
+/// It has either a cause or a check.
 struct FailurePart {
   std::string cause;
   std::string check;
+  std::vector<std::string> faults;  ///< an entry must name one of them; a new entry gets the last
   friend auto operator<=>(const FailurePart&, const FailurePart&) = default;
 };
 
-std::set<FailurePart> parts_of_failure(const scenarios::RunResult& run, const scenarios::RealRun& real) {
+/// The kinds of the faults that were under way until the cause's decisive step. Without one, that of the next fault,
+/// which made the mistake matter, or else of the latest.
+std::vector<std::string> kinds_behind(const scenarios::FailureCause& cause, std::vector<NamedFault> faults) {
+  std::ranges::stable_sort(faults, {}, &NamedFault::start);
+  const auto decisive = std::ranges::find(cause.steps, true, &scenarios::DiagramStep::decisive);
+  const Time from = cause.steps.empty() ? Time{} : cause.steps.front().at;
+  const Time to = decisive == cause.steps.end() ? Time::never() : std::max(decisive->at, Time{});
+  std::vector<std::string> kinds;
+  for (const NamedFault& fault : faults)
+    if (fault.start <= to && fault.end >= from) kinds.push_back(fault.kind);
+  if (!kinds.empty()) return kinds;
+  const auto next = std::ranges::upper_bound(faults, to, {}, &NamedFault::start);
+  return {next == faults.end() ? faults.back().kind : next->kind};
+}
+
+/// Without a cause, any of the faults may have violated the check, so each needs an entry.
+void add_check(const std::string& check, const NamedFaults& named, std::set<FailurePart>& parts) {
+  for (const NamedFault& fault : named.faults)
+    parts.insert({"", check, {named.description, fault.name.empty() ? named.description : fault.name}});
+}
+
+std::set<FailurePart> parts_of_failure(const scenarios::RunResult& run, const scenarios::RealRun& real,
+                                       const NamedFaults& named) {
   std::set<FailurePart> parts;
   for (const std::string& check : scenarios::violated_by(run)) {
     bool explained = false;
     for (const scenarios::FailureCause& cause : real.causes) {
       if (std::ranges::count(cause.checks, check) == 0) continue;
       explained = true;
-      parts.insert(cause.pattern == kUnknownCause.name ? FailurePart{"", check} : FailurePart{cause.pattern, ""});
+      if (cause.pattern == kUnknownCause.name)
+        add_check(check, named, parts);
+      else
+        parts.insert({cause.pattern, "", kinds_behind(cause, named.faults)});
     }
-    if (!explained) parts.insert({"", check});
+    if (!explained) add_check(check, named, parts);
   }
   return parts;
 }
@@ -42,13 +70,18 @@ std::string comparable_name(std::string_view name) {
   return lower_case(name.ends_with('.') ? name.substr(0, name.size() - 1) : name);
 }
 
-std::string entry_line(const FailurePart& part, const NamedFaults& faults) {
+/// A fault without an `id` is numbered, and another kind of fault may later get its number.
+std::string lasting_name(const faults::Fault& fault) {
+  const bool numbered = fault.id.starts_with('F') && fault.id.find_first_not_of("0123456789", 1) == std::string::npos;
+  return numbered ? fmt::format("{} {}", fault.id, fault.kind) : fault.id;
+}
+
+std::string entry_line(const FailurePart& part) {
   const bool by_cause = !part.cause.empty();
-  const std::string& fault = by_cause ? faults.kinds.back() : faults.names.back();
   const std::string& subject = by_cause ? part.cause : part.check;
   return fmt::format("  {}: {{{}: {}, fault: {}, reason: WHY}}",
-                     scenarios::as_scenario_name(fmt::format("{} {}", subject, fault)), by_cause ? "cause" : "check",
-                     subject, scenarios::yaml_text(fault));
+                     scenarios::as_scenario_name(fmt::format("{} {}", subject, part.faults.back())),
+                     by_cause ? "cause" : "check", subject, scenarios::yaml_text(part.faults.back()));
 }
 
 std::string pattern_names() {
@@ -60,38 +93,43 @@ std::string pattern_names() {
 }  // namespace
 
 NamedFaults faults_of_plan(const scenarios::Scenario& scenario, const scenarios::RunResult& run) {
-  NamedFaults named{{}, {scenario.summary}};
-  for (const faults::Fault& fault : scenario.faults.faults) {
-    const auto had_effect = [&](const faults::LedgerEntry& entry) {
-      return entry.touched > 0 && (entry.id == fault.id || entry.id.starts_with(fault.id + "#"));
-    };
-    if (std::ranges::none_of(run.ledger, had_effect)) continue;
-    named.kinds.push_back(fault.kind);
-    named.names.push_back(fault.id);
-  }
-  return named.kinds.empty() ? NamedFaults() : named;
+  NamedFaults named{{}, scenario.summary};
+  for (const faults::Fault& fault : scenario.faults.faults)
+    for (const faults::LedgerEntry& entry : run.ledger)
+      if (entry.touched > 0 && (entry.id == fault.id || entry.id.starts_with(fault.id + "#")))
+        named.faults.push_back({fault.kind, lasting_name(fault), entry.start, entry.end});
+  for (const faults::LedgerEntry& entry : run.ledger)
+    if (entry.touched > 0 && entry.kind == kDuplicateFault && !entry.id.empty() &&
+        std::ranges::count(scenario.faults.faults, entry.id, &faults::Fault::id) == 0)
+      named.faults.push_back({entry.kind, entry.id});
+  return named;
 }
 
 bool applies_to(const KnownFailureSpec& known, const NamedFaults& faults) {
-  if (!known.cause.empty()) return std::ranges::count(faults.kinds, known.fault) != 0;
-  return std::ranges::count(faults.names, comparable_name(known.fault), comparable_name) != 0;
+  if (!known.cause.empty()) return std::ranges::count(faults.faults, known.fault, &NamedFault::kind) != 0;
+  const std::string name = comparable_name(known.fault);
+  return name == comparable_name(faults.description) ||
+         std::ranges::any_of(faults.faults, [&](const NamedFault& each) { return comparable_name(each.name) == name; });
 }
 
 void accept_known_failures(const scenarios::Scenario& scenario, const NamedFaults& faults, scenarios::RunResult& run) {
   const ApplicationSpec* const spec = application_of(scenario);
   const bool failed = run.outcome == scenarios::Outcome::kViolated || run.outcome == scenarios::Outcome::kNotConverged;
-  if (spec == nullptr || !run.real || !failed || faults.kinds.empty()) return;
+  if (spec == nullptr || !run.real || !failed || faults.faults.empty()) return;
   scenarios::RealRun& real = *run.real;
   real.known.clear();
   real.acceptance.clear();
-  for (const FailurePart& part : parts_of_failure(run, real)) {
+  for (const FailurePart& part : parts_of_failure(run, real, faults)) {
     const auto entry = std::ranges::find_if(spec->known_failures, [&](const KnownFailureSpec& known) {
-      return known.cause == part.cause && known.check == part.check && applies_to(known, faults);
+      return known.cause == part.cause && known.check == part.check &&
+             std::ranges::count(part.faults, comparable_name(known.fault), comparable_name) != 0;
     });
-    if (entry == spec->known_failures.end())
-      real.acceptance.push_back(entry_line(part, faults));
-    else
+    if (entry == spec->known_failures.end()) {
+      if (std::string line = entry_line(part); std::ranges::count(real.acceptance, line) == 0)
+        real.acceptance.push_back(std::move(line));
+    } else if (std::ranges::count(real.known, entry->name, &scenarios::KnownFailure::name) == 0) {
       real.known.push_back({entry->name, entry->reason});
+    }
   }
   if (real.acceptance.empty()) return;
   real.known.clear();
@@ -99,13 +137,27 @@ void accept_known_failures(const scenarios::Scenario& scenario, const NamedFault
 }
 
 void accept_known_failures(const scenarios::Scenario& scenario, scenarios::RunResult& run) {
-  const NamedFaults faults = faults_of_plan(scenario, run);
-  accept_known_failures(scenario, faults, run);
+  accept_known_failures(scenario, faults_of_plan(scenario, run), run);
+}
+
+std::string unused_known_failures(const scenarios::Scenario& scenario, const std::vector<scenarios::RunResult>& runs) {
   const ApplicationSpec* const spec = application_of(scenario);
-  if (spec == nullptr || run.outcome != scenarios::Outcome::kHeld) return;
-  for (const KnownFailureSpec& known : spec->known_failures)
-    if (applies_to(known, faults))
-      run.caveats.insert(run.caveats.begin(), fmt::format("The known failure `{}` did not occur.", known.name));
+  if (spec == nullptr || runs.empty()) return {};
+  const bool passed =
+      std::ranges::count(runs, scenarios::Outcome::kHeld, &scenarios::RunResult::outcome) == std::ssize(runs);
+  std::string text;
+  for (const KnownFailureSpec& known : spec->known_failures) {
+    const auto applies = [&](const scenarios::RunResult& run) {
+      return applies_to(known, faults_of_plan(scenario, run));
+    };
+    if (std::ranges::none_of(runs, applies))
+      text += fmt::format("The known failure `{}` is for the fault '{}', which these runs did not have.\n", known.name,
+                          escape::terminal(known.fault));
+    else if (passed)
+      text += fmt::format("The known failure `{}` did not occur. If it is fixed, remove it from `known_failures`.\n",
+                          known.name);
+  }
+  return text;
 }
 
 std::vector<SpecMistake> known_failure_mistakes(const KnownFailureSpec& known) {
@@ -113,6 +165,8 @@ std::vector<SpecMistake> known_failure_mistakes(const KnownFailureSpec& known) {
   const auto add = [&](const char* key, std::string message, std::string hint) {
     mistakes.push_back({{"known_failures", known.name, key}, std::move(message), std::move(hint)});
   };
+  if (const std::string wrong = scenarios::wrong_with_scenario_name(known.name); !wrong.empty())
+    add("", "this cannot name a known failure", "use lowercase letters, digits and hyphens");
   if (known.cause.empty() == known.check.empty())
     add("cause", "a known failure needs either `cause` or `check`", "copy the line that the failure has printed");
   if (known.cause == kUnknownCause.name)

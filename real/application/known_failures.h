@@ -10,10 +10,17 @@
 
 namespace wavetank::real {
 
+struct NamedFault {
+  std::string kind;
+  std::string name = {};  ///< "": only the description of all faults names it
+  Time start = {};
+  Time end = Time::never();
+};
+
 /// The faults of a run, as a known failure can name them.
 struct NamedFaults {
-  std::vector<std::string> kinds;  ///< the last is the one that a new entry gets
-  std::vector<std::string> names;  ///< ids, or the description from a search; likewise
+  std::vector<NamedFault> faults;
+  std::string description;  ///< from a search, or the summary of its reproducer
 };
 
 /// Those of the scenario's plan that had an effect in `run`.
@@ -23,8 +30,10 @@ bool applies_to(const KnownFailureSpec& known, const NamedFaults& faults);
 /// Sets RealRun::known if the scenario's entries explain every violated check and every damaged result, and otherwise
 /// RealRun::acceptance. Only an application has known failures.
 void accept_known_failures(const scenarios::Scenario& scenario, const NamedFaults& faults, scenarios::RunResult& run);
-/// The same for the scenario's own plan. A run that passes gets a caveat for each entry that has not occurred.
+/// The same for the scenario's own plan.
 void accept_known_failures(const scenarios::Scenario& scenario, scenarios::RunResult& run);
+/// One sentence for each entry that has accepted none of the runs of the scenario's own plan.
+std::string unused_known_failures(const scenarios::Scenario& scenario, const std::vector<scenarios::RunResult>& runs);
 
 std::vector<SpecMistake> known_failure_mistakes(const KnownFailureSpec& known);
 

@@ -128,6 +128,8 @@ class ReferenceLearner {
     proof_ = prove_aggregates(question, table_);
     for (const auto& [column, role] : proof_.roles) {
       contract_.computed[column] = {role, TermSource::kProven};
+      if (role == ColumnRole::kCount) contract_.group_count = column;
+      if (role == ColumnRole::kSum) contract_.group_sums.insert(column);
       contract_.identifying.erase(column);
     }
     for (const std::string& column : proof_.windows) contract_.identifying.erase(column);
@@ -283,15 +285,19 @@ class ReferenceLearner {
     }
   }
 
+  bool are_all_proven() const {
+    return std::ranges::all_of(contract_.computed,
+                               [](const auto& each) { return each.second.source == TermSource::kProven; });
+  }
+
   /// A sum comes first, because its steps show more.
   std::string find_running_total(size_t keys) const {
-    const bool all_proven = std::ranges::all_of(
-        contract_.computed, [](const auto& each) { return each.second.source == TermSource::kProven; });
     std::string found;
     for (const auto& [column, term] : contract_.computed) {
       // The series 1, 2, 3 may also number windows, unless nothing else changes.
-      const bool covers_key =
-          proof_.roles.contains(column) ? proof_.series == keys : totals_.contains(column) || (all_proven && !traced_);
+      const bool covers_key = proof_.roles.contains(column)
+                                  ? proof_.series == keys
+                                  : totals_.contains(column) || (are_all_proven() && !traced_);
       const bool is_cached_total = has_cache_ && contract_.only_grows && trend_by_key(column).rises;
       if ((covers_key || is_cached_total) && (found.empty() || term.certain() == ColumnRole::kSum)) found = column;
     }
@@ -325,12 +331,9 @@ class ReferenceLearner {
     contract_.only_grows = only_numbers_change && std::ranges::none_of(contract_.computed, may_fall);
     contract_.mode = Mode::kUpdates;
     const std::string total = find_running_total(keys);
-    const auto is_state = [&](const auto& each) {
-      return each.second.source == TermSource::kProven || !may_fall(each);
-    };
-    const bool updates =
-        has_cache_ ? (only_numbers_change || first_.size() != second_.size()) && runs_agree()
-                   : only_numbers_change && !total.empty() && std::ranges::all_of(contract_.computed, is_state);
+    // A further number that merely rises may belong to each event, as a due date does.
+    const bool updates = has_cache_ ? (only_numbers_change || first_.size() != second_.size()) && runs_agree()
+                                    : only_numbers_change && !total.empty() && are_all_proven();
     if (!updates) {
       contract_.mode = Mode::kEvents;
       if (!traced_ && !divides_input()) contract_.mode_source = TermSource::kGuessed;

@@ -53,9 +53,19 @@ std::string role_doubt(const OutputContract& contract, const std::set<std::strin
         "which both a replay and a loss can cause. To allow any value, set `averages: [{}]`; to allow none, set "
         "`guarantee: exactly_once`",
         names);
+  const auto has_role = [&](const std::string& column) {
+    return contract.computed.contains(column) && contract.computed.at(column).certain() != ColumnRole::kUnknown;
+  };
+  if (std::ranges::all_of(columns, has_role))
+    return fmt::format(
+        "which a replay explains only if the application's state survives a crash. If so, list {} under `averages`, "
+        "and otherwise under `exact`, in place of its role",
+        names);
   const auto is_number = [&](const std::string& column) { return contract.computed.contains(column); };
   std::string roles;
-  if (std::ranges::all_of(columns, is_number)) {
+  if (columns.size() > 1 && std::ranges::all_of(columns, is_number)) {
+    roles = "List each aggregate under whichever fits of `counts`, `sums`, `minimums`, `maximums` and `averages`. ";
+  } else if (std::ranges::all_of(columns, is_number)) {
     const bool guessed = term != contract.computed.end() && term->second.role != ColumnRole::kUnknown;
     roles = fmt::format(
         "If it is an aggregate, set `{}: [{}]`, or whichever fits of `counts`, `sums`, `minimums`, `maximums` and "

@@ -171,9 +171,8 @@ class SightTest {
     if (all_alike || (!output_.exactly_once() && 2 * reference_.alike > expected.size()))
       return fmt::format(
           "{} of its {} are equal to another, so a duplicate could hide a loss. Let each result have the id of its "
-          "input, "
-          "and name that field as the input's `unique`",
-          reference_.alike, quantity(expected.size(), "result"));
+          "input, and name that field as the input's `unique`. If only the last result of each key counts, set {}",
+          reference_.alike, quantity(expected.size(), "result"), contract_.updates_setting());
     if (const std::string words =
             damage_words({in_final_.loss, in_final_.copy && output_.exactly_once(), in_final_.change}, false);
         !words.empty())

@@ -15,10 +15,12 @@
 #include "real/application/other_readings.h"
 #include "real/application/rulings.h"
 #include "real/application/sight.h"
+#include "real/application/stalled_output.h"
 #include "real/application/store_coverage.h"
 #include "real/application/tracing.h"
 #include "real/cause/story.h"
 #include "real/judge/controls.h"
+#include "scenarios/stall_waiver.h"
 
 namespace wavetank::real {
 namespace {
@@ -31,7 +33,7 @@ class Verdicts {
  public:
   Verdicts(const Record& record, const OutputReview& review, bool caught_up, scenarios::RunResult& run)
       : review_(review),
-        controls_(record.header.controls),
+        record_(record),
         input_(review.input()),
         letters_(review.dead_letters()),
         requests_(record, review),
@@ -110,6 +112,8 @@ class Verdicts {
         parts.push_back(fmt::format("{} {}", ruling.differences->size(), ruling.word));
         apply(ruling, output, finding);
       }
+    if (std::string doubt = caught_up_ ? "" : doubt_beyond_stall(output, found, record_); !doubt.empty())
+      finding.waivers.push_back(std::move(doubt));
     if (sight.blind_spot.empty() && !output.exactly_once() && !output.dead_letters)
       add_replay_limits(output, found, finding);
     if (parts.empty()) parts.emplace_back(sight.blind_spot.empty() ? "all as without faults" : "not judged");
@@ -125,7 +129,7 @@ class Verdicts {
     for (Ruling& ruling : rulings) requests_.weigh(output, found, ruling);
     const std::string guess =
         doubt_of_other_readings({output, found, rulings, letters_, requests_, caught_up_}, review_);
-    const std::string timing = timing_doubt(controls_, output.spec.name);
+    const std::string timing = timing_doubt(record_.header.controls, output.spec.name);
     if (!guess.empty() && std::ranges::count(rulings, Ruling::Weight::kViolation, &Ruling::weight) == 0)
       finding.waivers.push_back(fmt::format("{} may have damaged results, {}", output.spec.name, guess));
     for (Ruling& ruling : rulings) {
@@ -203,8 +207,8 @@ class Verdicts {
   }
 
   void add_common_waivers(Finding& finding) const {
-    if (!caught_up_) finding.waivers.emplace_back("the application did not catch up, so missing output may yet come");
-    if (last_failed_ != nullptr)
+    if (!caught_up_) finding.waivers.emplace_back(scenarios::kStallWaiver);
+    if (last_failed_ != nullptr && caught_up_)
       finding.waivers.push_back(fmt::format(
           "{} {}, and too few later requests show that its server has recovered. If the fault outlasted the "
           "input, send more",
@@ -235,7 +239,7 @@ class Verdicts {
   }
 
   const OutputReview& review_;
-  const std::vector<ControlRun>& controls_;
+  const Record& record_;
   const InputIndex& input_;
   DeadLetters letters_;
   FailedRequests requests_;

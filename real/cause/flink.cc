@@ -36,7 +36,8 @@ class FlinkCause {
   /// Needs a restore.
   Explanation of_damage(const Trail& trail) {
     if (was_written_before_restore(trail)) return std::nullopt;
-    if (restore_->number == 0 && completed_ != nullptr) return end(trail, kNoHighAvailability);
+    if (restore_->number == 0 && completed_ != nullptr)
+      return was_published_before(trail, completed_->at) ? std::nullopt : end(trail, kNoHighAvailability);
     if (trail.is(DamagedResult::Kind::kDuplicated))
       return was_written_again(trail) ? end(trail, kAtLeastOnceSink) : std::nullopt;
     if (restore_->number == 0 && skipped_input(trail)) return end(trail, kLatestOffset);
@@ -59,6 +60,13 @@ class FlinkCause {
     story_.show(trail.batches().empty() ? nullptr : trail.batches().back(), true)
         .say("Flink counted no late record, yet the restored job computed other values than without the fault.");
     return end(trail, kUncheckpointedState);
+  }
+
+  /// Whether a lost result was acknowledged before an earlier checkpoint, whose commit no later restart can undo.
+  bool was_published_before(const Trail& trail, Time checkpoint) const {
+    if (!trail.is(DamagedResult::Kind::kLost) || trail.batches().empty()) return false;
+    const Call& write = *trail.batches().front()->call;
+    return write.acknowledged() && write.done() + record_.header.checkpoint_interval * 2 < checkpoint;
   }
 
   Explanation of_stall() {

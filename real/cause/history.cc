@@ -19,14 +19,21 @@ constexpr size_t kMostTold = 3;
 /// A delivery timeout is often reported only after the commit.
 constexpr Duration kLateLogLines = 5_s;
 
-/// The first that was not fetched exactly once, or else the last before the first fault.
+/// The first that was never fetched, or that was fetched again unless something is missing. Otherwise, the last that
+/// reached the application before the first fault and never came again.
 const InputEntry& most_affected_input(const Trail& trail) {
   const Record& record = trail.calls().record();
+  const bool lacks_input = trail.is(DamagedResult::Kind::kLost) || trail.is(DamagedResult::Kind::kTooLow);
   const InputEntry* chosen = &record.input[trail.result().inputs.front()];
   for (const size_t index : trail.result().inputs) {
-    const std::vector<const Call*> fetches = trail.calls().deliveries(record.input[index]);
-    if (fetches.size() != 1) return record.input[index];
-    if (fetches.front()->done() <= record.first_fault()) chosen = &record.input[index];
+    const InputEntry& input = record.input[index];
+    if (input.request) {
+      if (input.request->began <= record.first_fault()) chosen = &input;
+      continue;
+    }
+    const std::vector<const Call*> fetches = trail.calls().deliveries(input);
+    if (fetches.empty() || (fetches.size() > 1 && !lacks_input)) return input;
+    if (fetches.size() == 1 && fetches.front()->done() <= record.first_fault()) chosen = &input;
   }
   return *chosen;
 }
@@ -106,8 +113,10 @@ Story history_of(const Trail& trail, const std::string& opening) {
                                            : "Its calls had different values of `{}`."),
                           result.idempotency_key));
   if (!trail.names_input())
-    story.say(input == nullptr ? "It has neither the id nor the key of an input record."
-                               : fmt::format("{} input records have its key.", result.inputs.size()));
+    story.say(input == nullptr
+                  ? "It has neither the id nor the key of an input record."
+                  : fmt::format("{} input records have its key, and this follows the one nearest to the fault.",
+                                result.inputs.size()));
   const std::vector<const Call*> fetches = input != nullptr ? calls.deliveries(*input) : std::vector<const Call*>();
   for (size_t i = 0; i < std::min(fetches.size(), kMostTold); ++i) tell_delivery(trail, *input, *fetches[i], story);
   if (fetches.size() > kMostTold) story.say(fmt::format("The record was fetched {} times in all.", fetches.size()));

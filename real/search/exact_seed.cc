@@ -23,6 +23,11 @@ struct SeededRun {
 };
 BOOST_DESCRIBE_STRUCT(SeededRun, (), (run, record))
 
+/// The platform of the tests has brokers without Java, and no supervisor.
+bool is_stand_in(const Experiment& experiment, const RealOptions& options) {
+  return options.kafka.java.empty() && !experiment.setup().roster.nodes_of("broker").empty();
+}
+
 /// The date differs in virtual time, so a result that holds today's date would be wrong there without any fault.
 bool is_same_failure(const scenarios::RunResult& run, const scenarios::RunResult& original) {
   const auto ruins_most = [](const scenarios::RunResult& each) {
@@ -70,7 +75,7 @@ std::string try_seeds(FoundFailure& failure, const Experiment& experiment, const
 
 bool adopt_minimal_run(const Experiment& experiment, RealOptions options, scenarios::RunResult& run,
                        std::optional<Record>& record) {
-  if (!run.real || !run.real->deterministic || run.real->minimal_environment || options.kafka.java.empty())
+  if (!run.real || !run.real->deterministic || run.real->minimal_environment || is_stand_in(experiment, options))
     return false;
   const RealOptions own_options = options;
   options.progress("running it again with a minimal environment, so that its reproducer is exact for other users too");
@@ -109,7 +114,8 @@ void give_exact_seed(FoundFailure& failure, const SearchSettings& settings) {
         "This run with several faults was in virtual time. It was not replayed, so it is not exact, and its times are "
         "too short.");
   const Duration time = std::min(kLongestSeedSearch, settings.deadline - scenarios::wall_clock());
-  if (time < kShortestSeedSearch || !options.isolated || options.kafka.java.empty() || !check_virtual_time()) return;
+  if (time < kShortestSeedSearch || !options.isolated || is_stand_in(*experiment, options) || !check_virtual_time())
+    return;
   settings.tell(
       fmt::format("Looking for a seed that repeats the failure in virtual time, for up to {} s.", time / 1_s));
   settings.tell(try_seeds(failure, *experiment, settings, scenarios::wall_clock() + time));

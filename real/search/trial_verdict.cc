@@ -25,8 +25,8 @@ void TrialVerdict::enter_into(TrialOutcome& outcome) const {
 }
 
 NamedFaults faults_of_trial(const Trial& trial) {
-  NamedFaults named{{}, {trial.description}};
-  for (const faults::Fault& fault : trial.faults) named.kinds.push_back(fault.kind);
+  NamedFaults named{{}, trial.description};
+  for (const faults::Fault& fault : trial.faults) named.faults.push_back({fault.kind});
   return named;
 }
 

@@ -171,6 +171,8 @@ void write_first_screen(Html& html, const Contents& page, const std::vector<Scen
     write_copyable(html, joined(explained->real->acceptance, "\n"));
   }
   if (suite.real_searches.empty())
+    for (const std::string& known : known_failure_sentences(suite)) html.prose("p", {{"class", "explanation"}}, known);
+  if (suite.real_searches.empty())
     write_verdict_figures(html, page, all, verdict);
   else if (explained == nullptr)
     write_search_lead(html, suite);

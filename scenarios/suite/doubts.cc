@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "scenarios/accounting.h"
+#include "scenarios/stall_waiver.h"
 #include "scenarios/suite/phases_tried.h"
 
 namespace wavetank::scenarios {
@@ -55,10 +56,16 @@ void add_undelivered(const ScenarioResult& scenario, const std::vector<const Run
                                doubted.where(), input_text(doubted.runs.front()->accounting.value_or(Accounting()))));
 }
 
-/// A known failure accepts what was found, and not what could not be checked. Only a known stall explains that too.
-bool leaves_doubt(const RunResult& run, const Finding& finding) {
-  if (!run.real || run.real->known.empty()) return finding.verdict == Verdict::kWaived;
-  return !finding.waivers.empty() && std::ranges::count(violated_by(run), "convergence") == 0;
+/// Why a guarantee is in doubt; nothing if it is not. A known failure accepts what was found, and of what could not be
+/// checked only the output that its stall has held back.
+std::optional<std::string> doubt_about(const RunResult& run, const Finding& finding) {
+  if (run.real && !run.real->known.empty()) {
+    const auto other =
+        std::ranges::find_if(finding.waivers, [](const std::string& each) { return each != kStallWaiver; });
+    return other == finding.waivers.end() ? std::nullopt : std::optional(*other);
+  }
+  if (finding.verdict != Verdict::kWaived) return std::nullopt;
+  return finding.waivers.empty() ? finding.summary : finding.waivers.front();
 }
 
 void add_waived(const ScenarioResult& scenario, const std::vector<const RunResult*>& runs,
@@ -71,9 +78,10 @@ void add_waived(const ScenarioResult& scenario, const std::vector<const RunResul
     std::string waiver;
     const DoubtedRuns doubted = runs_where(runs, [&](const RunResult& run) {
       const auto finding = std::ranges::find(run.findings, guarantee, &Finding::invariant);
-      if (finding == run.findings.end() || !leaves_doubt(run, *finding)) return false;
-      if (waiver.empty()) waiver = finding->waivers.empty() ? finding->summary : finding->waivers.front();
-      return true;
+      const std::optional<std::string> doubt =
+          finding == run.findings.end() ? std::nullopt : doubt_about(run, *finding);
+      if (waiver.empty()) waiver = doubt.value_or("");
+      return doubt.has_value();
     });
     if (!doubted.runs.empty()) doubts.push_back(fmt::format("{}{}: {}", subject, doubted.where(), waiver));
   }

@@ -180,8 +180,10 @@ std::optional<Next> ask_harness(const Call& call, DiskOperation operation, const
 Next track_write(const Call& call, Handler* handler, const DiskFile& file) {
   const uint32_t node = call.process().machine->node;
   const FileWrite write = write_of(call, file);
-  call.kernel.cache.write(node, file.link, write.from, write.to);
-  if (write.synced) call.kernel.cache.sync(node, file.status.st_ino);
+  if (write.synced)
+    call.kernel.cache.write_through(node, file.link, write.from, write.to);
+  else
+    call.kernel.cache.write(node, file.link, write.from, write.to);
   return handler(call);
 }
 

@@ -39,6 +39,21 @@ void DirtyFile::save_pages(const std::string& path, off_t from, off_t to) {
       require(::pread(file.number(), page->second.data(), page->second.size(), at) >= 0, "read a program's file");
 }
 
+bool DirtyFile::sync_pages(const std::string& path, off_t from, off_t to) {
+  if (!truncations_.empty()) return false;
+  if (to > synced_size_) {
+    // The new size reaches the disk, so whatever was appended before these pages would read as zeros.
+    const io::Descriptor file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
+    const off_t end = page_start(from);
+    if (synced_size_ % kCachePage != 0) save_pages(path, synced_size_ - 1, synced_size_);
+    for (off_t at = synced_size_; (at = next_page_with_data(file.number(), at, end)) < end; at += kCachePage)
+      old_pages_[at].resize(kCachePage);
+    synced_size_ = to;
+  }
+  old_pages_.erase(old_pages_.lower_bound(page_start(from)), old_pages_.lower_bound(to));
+  return true;
+}
+
 void DirtyFile::commit_truncation(uint64_t id) {
   if (truncations_.empty() || truncations_.front().id != id) return;  // a sync has overtaken it
   synced_size_ = std::min(synced_size_, truncations_.front().length);

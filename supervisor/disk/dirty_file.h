@@ -20,6 +20,9 @@ class DirtyFile {
 
   /// Before the bytes in [from, to) change.
   void save_pages(const std::string& path, off_t from, off_t to);
+  /// Before the bytes in [from, to) change and reach the disk. Returns false, and does nothing, while a truncation is
+  /// not yet durable.
+  bool sync_pages(const std::string& path, off_t from, off_t to);
   /// Before the file is cut off at `length`.
   void save_end(const std::string& path, off_t length);
   /// After the file has become shorter. The disk keeps the old end until commit_truncation() gets the same `id`.

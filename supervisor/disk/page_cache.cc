@@ -71,6 +71,17 @@ void PageCache::write(uint32_t node, const std::string& link, off_t from, off_t 
   make_dirty(node, link, to).contents.save_pages(link, from, to);
 }
 
+void PageCache::write_through(uint32_t node, const std::string& link, off_t from, off_t to) {
+  struct stat status {};
+  require(::stat(link.c_str(), &status) == 0, "find a program's file");
+  const auto dirty = files_.find(status.st_ino);
+  decltype(files_)::node_type other_pages;
+  if (dirty != files_.end() && dirty->second.contents.sync_pages(link, from, to)) other_pages = files_.extract(dirty);
+  write(node, link, from, to);
+  sync(node, status.st_ino);
+  files_.insert(std::move(other_pages));
+}
+
 void PageCache::resize(uint32_t node, const std::string& link, off_t length) {
   make_dirty(node, link, length).contents.save_end(link, length);
 }

@@ -54,6 +54,8 @@ class PageCache {
 
   /// Before a node changes the bytes in [from, to) of the regular file at `link`, or makes it longer.
   void write(uint32_t node, const std::string& link, off_t from, off_t to);
+  /// The same with O_SYNC or O_DSYNC, which makes only the pages of this write durable.
+  void write_through(uint32_t node, const std::string& link, off_t from, off_t to);
   /// Before a node gives the file this length.
   void resize(uint32_t node, const std::string& link, off_t length);
   /// After resize(), if the file has become shorter. `path` is canonical.

@@ -96,6 +96,31 @@ class ContractTest(RecordCase):
                     zip(by_product(len, offers), by_product(statistics.mean, offers, "y"), strict=True)]
         self.judge(PASSED, both(OFFERS), both(REPLAYED))
 
+    def test_a_sum_cannot_rise_without_its_count(self):
+        def both(offers):
+            return [(key, {**count, **total}) for (key, count), (_, total) in
+                    zip(by_product(len, offers), by_product(sum, offers, "y"), strict=True)]
+        self.judge(PASSED, both(OFFERS), both(REPLAYED))
+        self.judge(FAILED, both(OFFERS), both(without(CHEAPEST) + [DEAREST]))
+
+    def test_the_rounding_of_a_sum_is_no_difference(self):
+        right = by_product(lambda cents: sum(cents) / 100)
+        self.judge(PASSED, right, by_product(lambda cents: sum(cents) / 100 * (1 + 4e-16)), output=EXACTLY_ONCE)
+        self.judge(FAILED, right, by_product(lambda cents: sum(cents) / 100 + 0.01), output=EXACTLY_ONCE)
+
+    def test_a_number_that_merely_rises_beside_a_count_may_belong_to_each_event(self):
+        events = [(key, {**value, "invoice": 5000 + 3 * i}) for i, (key, value) in enumerate(running(len))]
+        self.judge(INCONCLUSIVE, events, events[1:])
+
+    def test_the_rows_of_a_histogram_are_paired_by_their_bucket(self):
+        def histogram(offers):
+            buckets = [offer["cents"] // 70 * 1000 for offer in offers]
+            return [(None, {"b": bucket, "n": buckets.count(bucket)}) for bucket in sorted(set(buckets))]
+        runs = histogram(OFFERS), histogram(OFFERS + OFFERS[:9])[::-1]
+        self.judge(INCONCLUSIVE, *runs)
+        self.assertIn("`counts: [n]`", self.text)
+        self.judge(PASSED, *runs, output="counts: [n]")
+
     def test_a_sum_that_skips_an_addend_is_a_doubt_although_it_ends_higher(self):
         self.judge(INCONCLUSIVE, running(sum), running(sum, without(CHEAPEST) + [DEAREST]))
 

@@ -9,7 +9,8 @@ from pathlib import Path
 from xml.etree import ElementTree
 
 from contract_test import EXACTLY_ONCE, copies
-from written_records import FAILED, INCONCLUSIVE, INVALID, OFFERS, PASSED, RecordCase
+from record_test import own_results
+from written_records import FAILED, INCONCLUSIVE, INVALID, OFFERS, PASSED, RecordCase, record
 
 RECORDS = Path(__file__).resolve().parents[1] / "real/records"
 LOSS = copies(), copies(OFFERS[1:])
@@ -71,9 +72,29 @@ class KnownFailuresTest(RecordCase):
         own = copies(OFFERS[1:-1], state="new") + copies(OFFERS[-1:], state="again")
         self.judge(INCONCLUSIVE, copies(state="new"), own, settings=known("check: at-least-once, fault: crash"))
 
+    def test_a_known_stall_explains_only_the_results_that_it_holds_back(self):
+        def stalled():
+            entries = stored("causes/unsent-offsets.reset", known("cause: unsent-offsets, fault: drop"))
+            return entries, own_results(entries, "numbered")[0]
+        self.report(PASSED, stalled()[0])
+        entries, first = stalled()
+        self.report(INCONCLUSIVE, [entry for entry in entries if entry is not first])
+        self.assertIn("1 result whose input is already committed", self.text)
+        first["record"]["value"] = first["record"]["value"].replace('"number": 1', '"number": 0')
+        self.report(INCONCLUSIVE, entries)
+
     def test_a_run_says_that_a_known_failure_did_not_occur(self):
         self.judge(PASSED, copies(), copies(), settings=known("cause: early-commit, fault: kill"))
         self.assertIn("The known failure `k0` did not occur.", self.text)
+        self.judge(FAILED, *LOSS, settings=known("check: at-least-once, fault: deploy"))
+        self.assertIn("is for the fault 'deploy', which these runs did not have", self.text)
+
+    def test_without_a_cause_each_fault_of_a_plan_needs_its_entry(self):
+        entries = record({"prices": LOSS}, known("check: at-least-once, fault: crash"), "topic", {})
+        header, ledger = entries[0]["header"], entries[1]["faults"]["ledger"]
+        header["scenario"] = header["scenario"].replace("1s}]", "1s}, {at: 5s, stop: worker-1, restart_after: 1s}]")
+        ledger.append({**ledger[0], "id": "F2", "kind": "stop"})
+        self.assertIn("fault: \"F2 stop\",", self.report(FAILED, entries)["real"]["acceptance"][1])
 
     def test_an_entry_that_could_accept_anything_or_nothing_is_refused(self):
         for entry, message in (("cause: unknown, fault: kill", "cannot be accepted as such"),

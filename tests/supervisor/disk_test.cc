@@ -111,6 +111,24 @@ TEST_F(Supervised, a_write_is_torn_only_between_pages) {
             (DiskStates{"f:a=8192", "f:ab=8192", "f:ba=8192", "f:b=8192"}));
 }
 
+TEST_F(Supervised, a_synchronous_write_makes_only_its_own_pages_durable) {
+  const auto states = [&](bool appended) {
+    const auto program = [appended] {
+      put_text("f", std::string(appended ? 0 : 8192, 'a'), O_SYNC);
+      const std::string text(4096, 'b');
+      const std::string header(4096, 'c');
+      std::ignore = ::pwrite(::open("f", O_WRONLY), text.data(), text.size(), 0);
+      std::ignore = ::pwrite(::open("f", O_WRONLY | O_DSYNC), header.data(), header.size(), 4096);
+    };
+    std::istringstream notes(with_disk([&] {
+      for (int i = 0; i < 40; ++i) run_on_node(program), power_off(), note_files();
+    }));
+    return DiskStates(std::istream_iterator<std::string>(notes), std::istream_iterator<std::string>());
+  };
+  EXPECT_EQ(states(false), (DiskStates{"f:ac=8192", "f:bc=8192"}));
+  EXPECT_EQ(states(true), (DiskStates{"f:0c=8192", "f:bc=8192"}));
+}
+
 TEST_F(Supervised, a_file_that_another_node_has_read_goes_back_only_when_both_lose_power) {
   const auto probe = [] {
     const int first = ::open("/proc/self/ns/net", O_RDONLY);
