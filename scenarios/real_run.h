@@ -129,15 +129,6 @@ struct SearchedFault {
   std::string reason = {};  ///< for a state other than kPassed
   std::vector<ProcessExit> exits = {};
   std::vector<KnownFailure> known = {};  ///< of kKnown
-  std::string target = {};               ///< with `kind`: its CoverageCell; "": it has none
-  std::string kind = {};
-};
-
-/// One kind of fault for one target, in the table from which a search makes its faults.
-struct CoverageCell {
-  std::string target;        ///< "worker", or "worker to db: write"
-  std::string kind;          ///< "kill"
-  std::string why_not = {};  ///< "": the search has faults for it
 };
 
 /// What `wavetank test` or `explore --real` has tried.
@@ -151,9 +142,6 @@ struct RealSearch {
   std::optional<Duration> standard_time = {};  ///< until the standard set was complete; none: it was not
   std::optional<Duration> found_after = {};    ///< until the first failure was confirmed
   std::vector<KnownFailure> known_not_seen = {};  ///< every fault that would have shown it has passed
-  std::vector<ContractTerm> contract = {};
-  std::vector<CoverageCell> cells = {};
-  uint64_t whole_set = 0;  ///< with `--quick`: the size of the standard set; otherwise 0
 };
 
 struct RealRun {
@@ -190,12 +178,11 @@ BOOST_DESCRIBE_STRUCT(FailureCause, (),
                       (pattern, title, story, cure, steps, results, checks, node, moment, first_error))
 BOOST_DESCRIBE_STRUCT(ContractTerm, (), (output, key, value, source))
 BOOST_DESCRIBE_STRUCT(KnownFailure, (), (name, reason))
-BOOST_DESCRIBE_STRUCT(CoverageCell, (), (target, kind, why_not))
 BOOST_DESCRIBE_STRUCT(ProcessExit, (), (at, node, how, last_error))
-BOOST_DESCRIBE_STRUCT(SearchedFault, (), (group, description, state, standard, reason, exits, known, target, kind))
+BOOST_DESCRIBE_STRUCT(SearchedFault, (), (group, description, state, standard, reason, exits, known))
 BOOST_DESCRIBE_STRUCT(RealSearch, (),
                       (scenario, faults, limits, runs, parallel_runs, orders, standard_time, found_after,
-                       known_not_seen, contract, cells, whole_set))
+                       known_not_seen))
 BOOST_DESCRIBE_STRUCT(RealRun, (),
                       (began_unix_ms, kafka_version, logs, prediction, record, clients, longest_stall, parallel_runs,
                        cause, exits, repeats, failed_repeats, deterministic, exact, minimal_environment, host,
