@@ -62,13 +62,6 @@ class FlinkCause {
     return end(trail, kUncheckpointedState);
   }
 
-  /// Whether a lost result was acknowledged before an earlier checkpoint, whose commit no later restart can undo.
-  bool was_published_before(const Trail& trail, Time checkpoint) const {
-    if (!trail.is(DamagedResult::Kind::kLost) || trail.batches().empty()) return false;
-    const Call& write = *trail.batches().front()->call;
-    return write.acknowledged() && write.done() + record_.header.checkpoint_interval * 2 < checkpoint;
-  }
-
   Explanation of_stall() {
     constexpr int kFewestLoopRestarts = 3;
     for (const scenarios::ProcessLog& log : record_.logs)
@@ -121,6 +114,12 @@ class FlinkCause {
                                    : fmt::format("from checkpoint {}", restore_->number);
     story_.note(until, restore_->node, "restarts the job " + source, restore_->number == 0 && completed_ != nullptr)
         .say(fmt::format("At {}, the job restarted {}.", for_people(until - Time{}), source));
+  }
+
+  /// Whether a lost result is visible by that checkpoint in a fault-free run. No later restart can undo its commit.
+  static bool was_published_before(const Trail& trail, Time checkpoint) {
+    const std::optional<StoredRecord>& expected = trail.result().expected;
+    return trail.is(DamagedResult::Kind::kLost) && expected && expected->seen <= checkpoint;
   }
 
   bool was_written_before_restore(const Trail& trail) const {

@@ -83,6 +83,13 @@ class KnownFailuresTest(RecordCase):
         first["record"]["value"] = first["record"]["value"].replace('"number": 1', '"number": 0')
         self.report(INCONCLUSIVE, entries)
 
+    def test_a_restart_without_a_checkpoint_explains_no_loss_of_published_results(self):
+        entries = stored("flink-1.20", known("cause: no-high-availability, fault: kill"))
+        self.report(PASSED, entries)
+        output = next(entry["stream"]["name"] for entry in entries if entry.get("stream", {}).get("reference"))
+        lost = {id(entry) for entry in own_results(entries, output)}
+        self.report(FAILED, [entry for entry in entries if id(entry) not in lost])
+
     def test_a_run_says_that_a_known_failure_did_not_occur(self):
         self.judge(PASSED, copies(), copies(), settings=known("cause: early-commit, fault: kill"))
         self.assertIn("The known failure `k0` did not occur.", self.text)
