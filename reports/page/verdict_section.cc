@@ -168,7 +168,7 @@ void write_first_screen(Html& html, const Contents& page, const std::vector<Scen
   if (explained != nullptr) write_cause(html, suite, *explained);
   if (explained != nullptr && explained->real && !explained->real->acceptance.empty()) {
     html.element("p", {{"class", "setting"}}, kHowToAccept);
-    write_copyable(html, joined(explained->real->acceptance, "\n"));
+    write_copyable_lines(html, explained->real->acceptance);
   }
   if (suite.real_searches.empty())
     for (const std::string& known : known_failure_sentences(suite)) html.prose("p", {{"class", "explanation"}}, known);
