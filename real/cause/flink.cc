@@ -37,7 +37,7 @@ class FlinkCause {
   Explanation of_damage(const Trail& trail) {
     if (was_written_before_restore(trail)) return std::nullopt;
     if (restore_->number == 0 && completed_ != nullptr)
-      return was_published_before(trail, completed_->at) ? std::nullopt : end(trail, kNoHighAvailability);
+      return was_published_before_faults(trail) ? std::nullopt : end(trail, kNoHighAvailability);
     if (trail.is(DamagedResult::Kind::kDuplicated))
       return was_written_again(trail) ? end(trail, kAtLeastOnceSink) : std::nullopt;
     if (restore_->number == 0 && skipped_input(trail)) return end(trail, kLatestOffset);
@@ -116,10 +116,10 @@ class FlinkCause {
         .say(fmt::format("At {}, the job restarted {}.", for_people(until - Time{}), source));
   }
 
-  /// Whether a lost result is visible by that checkpoint in a fault-free run. No later restart can undo its commit.
-  static bool was_published_before(const Trail& trail, Time checkpoint) {
+  /// Whether a fault-free run has published a lost result by the time of the first fault. No restart undoes a commit.
+  bool was_published_before_faults(const Trail& trail) const {
     const std::optional<StoredRecord>& expected = trail.result().expected;
-    return trail.is(DamagedResult::Kind::kLost) && expected && expected->seen <= checkpoint;
+    return trail.is(DamagedResult::Kind::kLost) && expected && expected->seen < record_.first_fault();
   }
 
   bool was_written_before_restore(const Trail& trail) const {
