@@ -8,6 +8,7 @@ commands for those files, each with the exit code of that release; the first two
 import csv
 import json
 import os
+import re
 import shlex
 import sqlite3
 import subprocess
@@ -30,6 +31,8 @@ FIRST_RELEASES = ("ded3c16", "15a7428")
 SENTENCES = {"summary", "answer", "runs.reproduce", "scenarios.caveats", "runs.caveats"}
 # Lists that are empty unless the runs give a reason.
 OF_THE_RUN = {"notes", "caveats", "reasons"}
+# What 7f9db55 wrote in clear, and later releases hide when they read it.
+LEAKED_SECRET = re.compile(r"(session=)?made-up-[\w-]+")
 
 
 def lines_of(path):
@@ -140,6 +143,9 @@ class Released(unittest.TestCase):
                     again = json.loads(self.wavetank(0, "report", name, "--format", "json").stdout)
                     # Of another system's tuning, `report` prints the member `tuning`.
                     stored = self.document(name)
+                    if release == "7f9db55" and name in ("pipeline/results.json", "flink/results.json"):
+                        for scenario in stored["scenarios"]:
+                            scenario["text"] = LEAKED_SECRET.sub("(hidden)", scenario["text"])
                     self.assertEqual(list(differences(stored.get("tuning", stored), again)), [])
                     self.wavetank(0, "report", name, "--html", "page.html")
 
