@@ -112,21 +112,15 @@ TEST_F(Supervised, a_write_is_torn_only_between_pages) {
 }
 
 TEST_F(Supervised, a_synchronous_write_makes_only_its_own_pages_durable) {
-  const auto states = [&](bool appended) {
-    const auto program = [appended] {
-      put_text("f", std::string(appended ? 0 : 8192, 'a'), O_SYNC);
-      const std::string text(4096, 'b');
-      const std::string header(4096, 'c');
-      std::ignore = ::pwrite(::open("f", O_WRONLY), text.data(), text.size(), 0);
-      std::ignore = ::pwrite(::open("f", O_WRONLY | O_DSYNC), header.data(), header.size(), 4096);
-    };
-    std::istringstream notes(with_disk([&] {
-      for (int i = 0; i < 40; ++i) run_on_node(program), power_off(), note_files();
-    }));
-    return DiskStates(std::istream_iterator<std::string>(notes), std::istream_iterator<std::string>());
+  const auto write_two_pages = [] {
+    const std::string text(4096, 'b');
+    const std::string header(4096, 'c');
+    std::ignore = ::pwrite(::open("f", O_WRONLY), text.data(), text.size(), 0);
+    std::ignore = ::pwrite(::open("f", O_WRONLY | O_DSYNC), header.data(), header.size(), 4096);
   };
-  EXPECT_EQ(states(false), (DiskStates{"f:ac=8192", "f:bc=8192"}));
-  EXPECT_EQ(states(true), (DiskStates{"f:0c=8192", "f:bc=8192"}));
+  EXPECT_EQ(states_after(write_two_pages), (DiskStates{"f:old0c=8192 ", "f:bc=8192 "}));
+  EXPECT_EQ(states_after([&] { put_text("f", std::string(8192, 'a'), O_SYNC), write_two_pages(); }),
+            (DiskStates{"f:ac=8192 ", "f:bc=8192 "}));
 }
 
 TEST_F(Supervised, a_file_that_another_node_has_read_goes_back_only_when_both_lose_power) {
