@@ -111,8 +111,8 @@ inline constexpr Pattern kNoRetry{"no-retry", "A request failed, and the process
 inline constexpr Pattern kUnsentOffsets{
     "unsent-offsets", "The client added its group to a transaction, but never sent the offsets",
     "This is a bug of the client; librdkafka 2.16 can hang in "
-    "send_offsets_to_transaction() whatever its timeout. Set `metadata.recovery.strategy` to `none` in the producer, "
-    "or let a watchdog end a process that no longer polls."};
+    "send_offsets_to_transaction() whatever its timeout. Let a watchdog end a process that no longer polls. "
+    "Setting `metadata.recovery.strategy` to `none` in the producer makes the hang rarer."};
 inline constexpr Pattern kCrashLoop{
     "crash-loop", "A process keeps exiting although the faults have ended",
     "Find what it cannot start from in its log, such as a state that a kill has left half written."};
