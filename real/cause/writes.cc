@@ -71,7 +71,7 @@ Explanation split_transaction(const Trail& trail, const Call& late) {
       calls.commit_beyond(trail.input(), [&](const Call& call) { return is_hit(call, !hit_result); });
   if ((write != trail.batches().end()) != hit_result || (offsets != nullptr) == hit_result) return std::nullopt;
   if (offsets != nullptr && offsets != calls.commit_beyond(trail.input())) return std::nullopt;
-  // A record that came again had another chance, and was lost in another way.
+  // A record that was delivered again was lost in another way.
   const std::vector<const Call*> fetches = calls.deliveries(trail.input());
   if (trail.is(DamagedResult::Kind::kLost) && !fetches.empty() && fetches.back()->done() > late.done() &&
       commit_after(calls, *fetches.back(), trail.input()) != nullptr)

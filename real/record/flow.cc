@@ -84,7 +84,7 @@ std::map<uint64_t, std::vector<Time>> polls_of(const Record& record, const std::
 bool follows_input(const Record& record, const std::vector<Time>& exchanges) {
   constexpr Duration kPromptness = 500_ms;
   const std::vector<InputEntry>& input = record.input;
-  // A round of polling can follow a short input by chance.
+  // A round of polling can coincide with the end of a short input.
   if (input.empty() || input.back().sent - input.front().sent < kPromptness * 2) return false;
   const auto is_followed = [&](const InputEntry& each) {
     const auto next = std::ranges::lower_bound(exchanges, each.sent);

@@ -71,7 +71,7 @@ TEST(CauseGroups, thousands_of_losses_are_each_examined) {
   }
 }
 
-/// worker-1 commits each record before its result is acknowledged, and then gives up the partition with `committed`.
+/// worker-1 commits each record before its result is acknowledged, and then releases the partition with `committed`.
 ScriptedGroup handed_over_at(int64_t committed, bool commits_ahead) {
   ScriptedGroup run(8);
   run.fetch(0, 8).write(0, 3, commits_ahead ? 200_ms : 0_s).commit(3).wait(500_ms).join().commit(committed);
