@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <map>
+#include <utility>
 
 #include "env/counted.h"
 #include "real/application/fields.h"
@@ -14,13 +15,24 @@
 namespace wavetank::real {
 namespace {
 
-using TextsByColumn = std::map<std::string, std::set<std::string>>;
+/// By column and part. Part 0 is the whole value, and part N is its Nth run of digits, as in "orders-2-17".
+using TextsByColumn = std::map<std::pair<std::string, size_t>, std::set<std::string>>;
 
 TextsByColumn texts_by_column(const Stream& stream) {
+  constexpr const char* kDigits = "0123456789";
   TextsByColumn columns;
   for (const StoredRecord& each : stream.records)
-    for (const auto& [path, value] : split_value(each.decoded_value.value_or(each.value.value_or(""))))
-      columns[column_of(path)].insert(value.text);
+    for (const auto& [path, value] : split_value(each.decoded_value.value_or(each.value.value_or("")))) {
+      const std::string column = column_of(path);
+      const std::string& text = value.text;
+      columns[{column, 0}].insert(text);
+      size_t part = 0;
+      for (size_t at = text.find_first_of(kDigits); at != std::string::npos;) {
+        const size_t end = text.find_first_not_of(kDigits, at);
+        columns[{column, ++part}].insert(text.substr(at, end - at));
+        at = text.find_first_of(kDigits, end);
+      }
+    }
   return columns;
 }
 
@@ -30,7 +42,7 @@ std::string column_with_offsets(const Stream& output, const OutputSpec& spec, co
   for (const StoredRecord& each : input.records) offsets.insert(std::to_string(each.offset));
   const TextsByColumn copied = texts_by_column(input);
   for (const auto& entry : texts_by_column(output)) {
-    const std::string& column = entry.first;
+    const std::string& column = entry.first.first;
     const std::set<std::string>& values = entry.second;
     const auto covers = [&](const std::string& listed) { return is_within(column, listed); };
     const auto is_source = [&](const auto& other) { return other.second == values; };

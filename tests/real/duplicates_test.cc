@@ -77,5 +77,20 @@ TEST(Duplicates, a_result_with_the_offset_of_its_input_must_be_settled_first) {
   EXPECT_TRUE(check_offsets_in_results(spec, record));
 }
 
+TEST(Duplicates, an_offset_inside_a_text_must_be_settled_too) {
+  const auto is_accepted = [](int64_t records_per_number) {
+    Record record{.streams = {{"orders", Stream::Kind::kInput}, {"paid"}}};
+    for (int64_t i = 0; i < 6; ++i) {
+      record.streams[0].records.push_back({.offset = i / 2, .value = fmt::format(R"({{"id": {}}})", i)});
+      record.streams[1].records.push_back(
+          {.value = fmt::format(R"({{"source": "orders-{}-{}"}})", i % 2, i / records_per_number)});
+    }
+    const ApplicationSpec spec{.inputs = {{.name = "orders", .duplicate = Probability::always()}}};
+    return check_offsets_in_results(spec, record).has_value();
+  };
+  EXPECT_FALSE(is_accepted(2));  // the offset
+  EXPECT_TRUE(is_accepted(1));   // the id
+}
+
 }  // namespace
 }  // namespace wavetank::real
