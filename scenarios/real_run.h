@@ -80,6 +80,9 @@ struct FailureCause {
   std::string node = {};                 ///< the process that had those results' input; "": not known
   std::string moment = {};               ///< "at its SIGTERM"; "": not known
   std::string first_error = {};          ///< that a program logged after the fault, with its name; "": none
+  /// The first step at which the damaged input left its fault-free path. It rests on no pattern; "": not known.
+  std::string account = {};
+  std::string service = {};  ///< whose own settings lost what it had acknowledged; "": none
 };
 
 /// One fact about an output on which the comparison with its reference relies.
@@ -129,6 +132,20 @@ struct SearchedFault {
   std::string reason = {};  ///< for a state other than kPassed
   std::vector<ProcessExit> exits = {};
   std::vector<KnownFailure> known = {};  ///< of kKnown
+  std::string target = {};               ///< with `kind`: its CoverageCell; "": it has none
+  std::string kind = {};
+};
+
+/// One kind of fault on one thing that the fault-free run has shown. Its faults are those with its `target` and `kind`.
+struct CoverageCell {
+  enum class Section : uint8_t { kNodes, kSteps, kOwnership, kEngine };
+  BOOST_DESCRIBE_NESTED_ENUM(Section, kNodes, kSteps, kOwnership, kEngine)
+  Section section = Section::kNodes;
+  std::string target;         ///< "one worker", "Produce, worker to brokers"
+  std::string kind;           ///< "kill", "lost"
+  std::string omission = {};  ///< why it has no fault in this search; "": it has some
+  bool applies = true;        ///< false: no search could try it, as the late reply to a message that gets none
+  bool must_hit = false;      ///< its traffic exists, so the search cannot pass if none of its faults has an effect
 };
 
 /// What `wavetank test` or `explore --real` has tried.
@@ -142,6 +159,9 @@ struct RealSearch {
   std::optional<Duration> standard_time = {};  ///< until the standard set was complete; none: it was not
   std::optional<Duration> found_after = {};    ///< until the first failure was confirmed
   std::vector<KnownFailure> known_not_seen = {};  ///< every fault that would have shown it has passed
+  std::vector<CoverageCell> cells = {};
+  uint64_t whole_set = 0;  ///< the faults that the generator has made, of which `faults` may have only a part
+  bool quick = false;      ///< it stopped after the faults that touch every row and kind
 };
 
 struct RealRun {
@@ -175,14 +195,16 @@ BOOST_DESCRIBE_STRUCT(Prediction, (), (measured_verdict, predicted_verdict, reas
 BOOST_DESCRIBE_STRUCT(ClientFact, (), (name, value))
 BOOST_DESCRIBE_STRUCT(DiagramStep, (), (at, kind, from, to, text, decisive))
 BOOST_DESCRIBE_STRUCT(FailureCause, (),
-                      (pattern, title, story, cure, steps, results, checks, node, moment, first_error))
+                      (pattern, title, story, cure, steps, results, checks, node, moment, first_error, account,
+                       service))
 BOOST_DESCRIBE_STRUCT(ContractTerm, (), (output, key, value, source))
 BOOST_DESCRIBE_STRUCT(KnownFailure, (), (name, reason))
 BOOST_DESCRIBE_STRUCT(ProcessExit, (), (at, node, how, last_error))
-BOOST_DESCRIBE_STRUCT(SearchedFault, (), (group, description, state, standard, reason, exits, known))
+BOOST_DESCRIBE_STRUCT(SearchedFault, (), (group, description, state, standard, reason, exits, known, target, kind))
+BOOST_DESCRIBE_STRUCT(CoverageCell, (), (section, target, kind, omission, applies, must_hit))
 BOOST_DESCRIBE_STRUCT(RealSearch, (),
                       (scenario, faults, limits, runs, parallel_runs, orders, standard_time, found_after,
-                       known_not_seen))
+                       known_not_seen, cells, whole_set, quick))
 BOOST_DESCRIBE_STRUCT(RealRun, (),
                       (began_unix_ms, kafka_version, logs, prediction, record, clients, longest_stall, parallel_runs,
                        cause, exits, repeats, failed_repeats, deterministic, exact, minimal_environment, host,
