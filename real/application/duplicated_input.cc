@@ -8,9 +8,9 @@
 #include <utility>
 
 #include "env/counted.h"
-#include "real/application/fields.h"
-#include "real/application/sample.h"
 #include "real/cause/known_patterns.h"
+#include "real/samples/fields.h"
+#include "real/samples/sample.h"
 
 namespace wavetank::real {
 namespace {

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "real/application/experiment.h"
-#include "real/application/verdict.h"
+#include "real/compare/verdict.h"
 
 namespace wavetank::real {
 

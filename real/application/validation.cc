@@ -7,12 +7,12 @@
 #include <cctype>
 #include <iterator>
 
-#include "real/application/contract.h"
 #include "real/application/known_failures.h"
-#include "real/application/request_input.h"
 #include "real/application/without_kafka.h"
+#include "real/compare/contract.h"
 #include "real/run/problems.h"
 #include "real/run/virtual_date.h"
+#include "real/services/request_input.h"
 #include "scenarios/text/name.h"
 #include "verify/sources/database.h"
 

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "real/application/sample.h"
+#include "real/samples/sample.h"
 
 namespace wavetank::real {
 namespace {

@@ -6,8 +6,8 @@
 #include <algorithm>
 #include <set>
 
-#include "real/application/sample.h"
 #include "real/record/flink_events.h"
+#include "real/samples/sample.h"
 #include "wavetank/system.h"
 
 namespace wavetank::real {

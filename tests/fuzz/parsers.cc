@@ -10,10 +10,10 @@
 #include "faults/selector.h"
 #include "oracle/events/columns.h"
 #include "oracle/events/reader.h"
-#include "real/application/sample.h"
 #include "real/kafka/protocol.h"
 #include "real/progress/activity.h"
 #include "real/record/file.h"
+#include "real/samples/sample.h"
 #include "tests/real/example_wire.h"
 #include "wavetank/option.h"
 

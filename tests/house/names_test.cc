@@ -39,6 +39,9 @@ constexpr std::string_view kMayUseNames[] = {
     // An application's section `flink` describes the real engine, not the model.
     "real/flink/",
     "real/application/",
+    "real/compare/",
+    "real/samples/",
+    "real/services/",
     "scenarios/text/real_section.",
     "scenarios/text/secret_values.",
 };

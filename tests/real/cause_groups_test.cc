@@ -3,7 +3,7 @@
 #include <fmt/ranges.h>
 #include <gtest/gtest.h>
 
-#include "real/application/consequences.h"
+#include "real/compare/consequences.h"
 #include "real/judge/causes.h"
 #include "tests/real/scripted_group.h"
 

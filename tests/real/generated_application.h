@@ -11,7 +11,7 @@
 #include <random>
 
 #include "env/calendar.h"
-#include "real/application/verdict.h"
+#include "real/compare/verdict.h"
 
 namespace wavetank::real {
 

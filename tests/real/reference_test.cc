@@ -7,7 +7,7 @@
 #include <functional>
 
 #include "env/calendar.h"
-#include "real/application/verdict.h"
+#include "real/compare/verdict.h"
 #include "tests/real/example_orders.h"
 #include "tests/real/example_wire.h"
 

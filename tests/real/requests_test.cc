@@ -6,9 +6,9 @@
 #include <array>
 #include <random>
 
-#include "real/application/request_input.h"
-#include "real/application/store_coverage.h"
-#include "real/application/verdict.h"
+#include "real/compare/store_coverage.h"
+#include "real/compare/verdict.h"
+#include "real/services/request_input.h"
 
 namespace wavetank::real {
 namespace {

@@ -5,10 +5,10 @@
 #include <fstream>
 
 #include "env/escape.h"
-#include "real/application/sample.h"
-#include "real/application/sample_file.h"
-#include "real/application/schemas.h"
-#include "real/application/stores.h"
+#include "real/samples/sample.h"
+#include "real/samples/sample_file.h"
+#include "real/samples/schemas.h"
+#include "real/services/stores.h"
 
 namespace wavetank::real {
 namespace {

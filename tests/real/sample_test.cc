@@ -1,5 +1,5 @@
 // The user's records are sent byte for byte.
-#include "real/application/sample.h"
+#include "real/samples/sample.h"
 
 #include <gtest/gtest.h>
 
@@ -7,10 +7,10 @@
 #include <fstream>
 #include <set>
 
-#include "real/application/unique_ids.h"
 #include "real/host/process.h"
 #include "real/host/sandbox.h"
 #include "real/run/input.h"
+#include "real/samples/unique_ids.h"
 #include "real/search/enough_input.h"
 
 namespace wavetank::real {

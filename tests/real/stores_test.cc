@@ -1,5 +1,5 @@
 // Rows from commands and files, the schema registry, and Avro input.
-#include "real/application/stores.h"
+#include "real/services/stores.h"
 
 #include <fmt/format.h>
 #include <gtest/gtest.h>
@@ -8,10 +8,10 @@
 
 #include "env/escape.h"
 #include "real/application/experiment.h"
-#include "real/application/registry_service.h"
-#include "real/application/sample.h"
 #include "real/application/validation.h"
+#include "real/samples/sample.h"
 #include "real/search/progress_file.h"
+#include "real/services/registry_service.h"
 #include "scenarios/text/reader.h"
 
 namespace wavetank::real {

@@ -1,0 +1,189 @@
+// The reference had every request. A run in which one took no effect had another input, so only the results that belong
+// to one request each can still be compared.
+#include "real/compare/failed_requests.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cmath>
+#include <iterator>
+#include <map>
+#include <utility>
+
+#include "env/counted.h"
+#include "real/cause/story.h"
+
+namespace wavetank::real {
+
+FailedRequests::FailedRequests(const Record& record, const OutputReview& review)
+    : record_(record), input_(review.input()) {
+  for (size_t i = 0; i < record.input.size(); ++i)
+    if (record.input[i].request && record.input[i].acknowledged == Time::never()) failed_.insert(i);
+  if (failed_.empty()) return;
+  without_effect_ = failed_;
+  contents_.resize(input_.size());
+  for (const auto& [column, values] : input_.values())
+    for (const auto& [text, index] : values) contents_[index].emplace(column, text);
+  std::set<size_t> incomplete;
+  for (const JudgedOutput& output : review.outputs()) {
+    if (obscures(output) || !output.reference.doubt.empty()) continue;
+    for (const Row& row : output.effects.rows)
+      if (row.record->current) without_effect_.erase(input_of(output, row.fields));
+    if (output.dead_letters) continue;
+    const OutputComparison found =
+        compare_output(output.reference.contract, {output.reference.all, output.effects}, input_);
+    incomplete.insert(found.lost_inputs.begin(), found.lost_inputs.end());
+    for (const ResultDifference& each : found.unexpected)
+      rerouted_ |= !failed_.contains(input_.source_of(*each.found.back(), each.fields).value_or(SIZE_MAX));
+  }
+  find_partners();
+  find_successors(incomplete);
+}
+
+size_t FailedRequests::input_of(const JudgedOutput& output, const Fields& fields) const {
+  return output.reference.contract.cause_of(fields, input_).value_or(SIZE_MAX);
+}
+
+/// Records of two kinds may be joined if they share a value that identifies one of them within its kind.
+void FailedRequests::find_partners() {
+  std::vector<std::set<std::string_view>> kinds(input_.size());  // the input and the columns of each record
+  std::map<std::string_view, std::set<size_t>> holders;
+  for (const auto& [column, values] : input_.values())
+    for (const auto& [text, index] : values) {
+      kinds[index].insert({record_.input[index].topic, column});
+      holders[text].insert(index);
+    }
+  for (const auto& [text, all] : holders) {
+    std::map<std::set<std::string_view>, size_t> counts;
+    for (const size_t index : all) ++counts[kinds[index]];
+    for (const size_t own : all) {
+      if (without_effect_.contains(own)) followers_.insert(all.upper_bound(own), all.end());
+      if (counts.size() == 1 || !failed_.contains(own)) continue;
+      const bool is_id = counts[kinds[own]] == 1;
+      for (const size_t other : all) {
+        if (kinds[other] == kinds[own] || (!is_id && counts[kinds[other]] > 1)) continue;
+        partners_.insert(other);
+        if (is_id && other > own && without_effect_.contains(own)) dependants_.insert(other);
+      }
+    }
+  }
+}
+
+/// Two requests that differ only in their id ask for the same step, so the later one can take the place of the earlier.
+bool FailedRequests::is_repetition(size_t one, size_t other) const {
+  std::set<std::string_view> differing;
+  for (const auto& field : contents_[one])
+    if (!contents_[other].contains(field)) differing.insert(field.second);
+  return differing.size() <= 1 && contents_[one].size() == contents_[other].size() &&
+         record_.input[one].topic == record_.input[other].topic;
+}
+
+/// A request may need an earlier one with which it shares a value, as "pay" needs the "create" of its order, and "ship"
+/// that "pay".
+void FailedRequests::find_successors(const std::set<size_t>& incomplete) {
+  std::map<std::string_view, std::vector<size_t>> holders;  // among the failed requests and their successors
+  std::set<size_t> successors;
+  for (size_t own = 0; own < contents_.size(); ++own) {
+    const auto may_need = [&](size_t earlier) { return successors.contains(earlier) || !is_repetition(earlier, own); };
+    for (const auto& [column, text] : contents_[own])
+      if (incomplete.contains(own) && std::ranges::any_of(holders[text], may_need)) successors.insert(own);
+    if (!successors.contains(own) && !failed_.contains(own)) continue;
+    for (const auto& [column, text] : contents_[own]) holders[text].push_back(own);
+  }
+  partners_.merge(successors);
+}
+
+/// Whether a number moves up or down by one or by an amount of each request: in all results, or in those with one input
+/// value.
+bool FailedRequests::is_balance(const JudgedOutput& output, const std::string& column) const {
+  std::map<size_t, long double> numbers;
+  for (const Row& row : output.reference.expected)
+    if (row.fields.contains(column))
+      numbers[input_of(output, row.fields)] = number_in(row.fields.at(column).text).value_or(0);
+  std::map<std::pair<std::string_view, std::string_view>, long double> latest;
+  std::map<std::string_view, std::vector<bool>> steps;  // by the column that names the account
+  for (const auto& [index, number] : numbers) {
+    auto accounts = contents_.at(index);
+    accounts.emplace();
+    for (const auto& account : accounts) {
+      const auto [before, first] = latest.try_emplace(account, number);
+      const long double step = std::abs(number - std::exchange(before->second, number));
+      const auto is_step = [step](const auto& field) {
+        return step > 0 && std::abs(std::abs(number_in(std::string(field.second)).value_or(1)) - step) < 1e-6L;
+      };
+      if (!first) steps[account.first].push_back(std::ranges::any_of(accounts, is_step));
+    }
+  }
+  return std::ranges::any_of(steps, [](const auto& each) {
+    return each.second.size() > 2 && std::count(each.second.begin(), each.second.end(), false) == 0;
+  });
+}
+
+std::vector<Row> FailedRequests::expected_of(const JudgedOutput& output) const {
+  std::vector<Row> rows = output.reference.all;
+  if (!without_effect_.empty() && !obscures(output))
+    std::erase_if(rows, [&](const Row& row) { return without_effect_.contains(input_of(output, row.fields)); });
+  return rows;
+}
+
+bool FailedRequests::obscures(const JudgedOutput& output) const {
+  const auto untraced = [&](const Row& row) { return input_of(output, row.fields) == SIZE_MAX; };
+  return !failed_.empty() && (output.reference.contract.mode == OutputContract::Mode::kUpdates ||
+                              std::ranges::any_of(output.reference.expected, untraced));
+}
+
+std::string FailedRequests::doubt_about(const JudgedOutput& output) const {
+  if (failed_.empty()) return {};
+  const Reference& reference = output.reference;
+  const std::string unknown = fmt::format("the outcome of {} is unknown", quantity(failed_.size(), "request"));
+  if (obscures(output))
+    return unknown + ", and its results are aggregates, or have no field that identifies their request";
+  for (const auto& [column, term] : reference.contract.computed) {
+    if (reference.contract.serials.contains(column) || term.role == ColumnRole::kExact) continue;
+    if (term.role != ColumnRole::kUnknown || is_balance(output, column))
+      return fmt::format("{0}, and `{1}` may be a running total; if it is none, set `exact: [{1}]`", unknown, column);
+  }
+  const auto depends = [&](const Row& row) { return dependants_.contains(input_of(output, row.fields)); };
+  return std::ranges::any_of(reference.expected, depends) ? unknown + ", and other records refer to one of them" : "";
+}
+
+/// An output with results for only some requests may select them by a hidden aggregate, as an alert at a limit does.
+bool FailedRequests::may_explain(const JudgedOutput& output, const Differences& lost) const {
+  std::set<size_t> selected;
+  for (const Row& row : output.reference.expected) selected.insert(input_of(output, row.fields));
+  std::set<std::string_view> filtered;
+  for (size_t i = 0; i < input_.size(); ++i)
+    if (!selected.contains(i)) filtered.insert(record_.input[i].topic);
+  return rerouted_ || std::ranges::all_of(lost, [&](const ResultDifference& each) {
+           const size_t index = input_of(output, each.fields);
+           return partners_.contains(index) ||
+                  (followers_.contains(index) && filtered.contains(record_.input[index].topic));
+         });
+}
+
+void FailedRequests::weigh(const JudgedOutput& output, const OutputComparison& found, Ruling& ruling) const {
+  if (failed_.empty() || ruling.weight == Ruling::Weight::kDoubt) return;
+  const Differences* const own = ruling.differences;
+  const bool of_values = own == &found.lower || own == &found.higher || own == &found.impossible ||
+                         own == &found.shifted || own == &found.changed || own == &found.unexpected;
+  if (!of_values && !(own == &found.lost && (!found.unexpected.empty() || may_explain(output, found.lost)))) return;
+  ruling.weight = Ruling::Weight::kDoubt;
+  ruling.doubt = "which may depend on a request that failed or timed out";
+}
+
+std::string FailedRequests::outcome_behind(const JudgedOutput& output, const Fields& fields) const {
+  const size_t index = input_of(output, fields);
+  if (index == SIZE_MAX || !record_.input[index].request) return {};
+  const InputEntry& entry = record_.input[index];
+  return fmt::format("; {} {}", place_text(entry),
+                     failed_.contains(index) ? entry.error + ", but has other results" : "was acknowledged");
+}
+
+std::string FailedRequests::caveat() const {
+  if (failed_.empty()) return {};
+  return fmt::format("{} {} not acknowledged, of which {} left results. Each may have all of its results or none.",
+                     quantity(failed_.size(), "request"), failed_.size() == 1 ? "was" : "were",
+                     failed_.size() - without_effect_.size());
+}
+
+}  // namespace wavetank::real

@@ -1,0 +1,63 @@
+// The outputs of a record with their references, and which of them take dead letters.
+#pragma once
+
+#include <array>
+#include <deque>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "real/compare/reference.h"
+
+namespace wavetank::real {
+
+struct JudgedOutput {
+  OutputSpec stated;
+  OutputSpec spec;  ///< as `stated`, but `guarantee` is "auto" only if just some calls have idempotency keys
+  const Stream& own;
+  const Stream& without_faults;
+  const Stream& second_without_faults;
+  Reference reference;
+  Effects effects = {};        ///< of `own`
+  bool has_reference = false;  ///< it had results, or existed, in a run without faults
+  bool dead_letters = false;   ///< stated, or by its name and its content
+  TermSource guarantee_source = TermSource::kDefault;
+
+  bool exactly_once() const { return spec.guarantee == "exactly_once"; }
+};
+
+/// The records that the application gave up on only under the fault.
+struct DeadLetters {
+  std::set<size_t> inputs;
+  bool untraced = false;  ///< the input of one of them is unknown
+  uint64_t count = 0;
+  std::vector<std::string> uncertain_topics;  ///< that have some of them, but may hold results instead
+  /// Topics for dead letters by their name, with a new record whose input is not known to lack a result.
+  std::vector<std::string> unexplained_topics;
+};
+
+class OutputReview {
+ public:
+  /// `record` must outlive the review.
+  OutputReview(const ApplicationSpec& spec, const Record& record);
+
+  const InputIndex& input() const { return input_; }
+  const std::deque<JudgedOutput>& outputs() const { return outputs_; }
+  DeadLetters dead_letters() const;
+  /// One of the outputs as it would be with other settings.
+  JudgedOutput read_as(const JudgedOutput& output, const OutputSpec& stated) const;
+
+ private:
+  JudgedOutput read(const OutputSpec& stated, const std::array<const Stream*, 3>& streams) const;
+  void add(const OutputSpec& stated, Stream::Kind kind, const Record& record);
+  std::set<size_t> inputs_without_result() const;
+  std::vector<std::optional<size_t>> further_sources(const JudgedOutput& output) const;
+  bool takes_dead_letters(const JudgedOutput& output) const;
+
+  const RecordHeader& header_;
+  InputIndex input_;
+  std::deque<Stream> empty_;
+  std::deque<JudgedOutput> outputs_;
+};
+
+}  // namespace wavetank::real

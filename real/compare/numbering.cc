@@ -1,0 +1,97 @@
+// Such a guess only ever turns a difference into a doubt.
+#include "real/compare/numbering.h"
+
+#include <algorithm>
+
+#include "real/compare/number_trend.h"
+
+namespace wavetank::real {
+namespace {
+
+/// Each worker may reserve a block of serial numbers. PostgreSQL caches 32 and Hibernate 50, for a few workers.
+constexpr size_t kReservedSerials = 200;
+
+class NumberingGuess {
+ public:
+  NumberingGuess(const Reference& reference, std::span<const std::vector<Row>> runs, const ReferenceRuns& streams)
+      : reference_(reference), runs_(runs), streams_(streams) {}
+
+  /// A serial number can be the same in both runs, and have gaps after a rollback.
+  bool may_be_serial(const std::string& column, const std::set<long double>& numbers) const {
+    if (!has_distinct_integers(column, reference_.expected) || is_only_copy(column)) return false;
+    if (!names_id(column) && !contract_.computed.contains(column)) return false;
+    const size_t span = 2 * numbers.size() + (names_id(column) ? kReservedSerials : 0);
+    // A query may return the rows of a table in any order.
+    const bool ascends = streams_.first.kind == Stream::Kind::kRows || !number_trend_by(column, runs_, "").falls;
+    return *numbers.rbegin() - *numbers.begin() < static_cast<long double>(span) && ascends && is_dispensable(column);
+  }
+
+  /// Numbers without gaps that follow the order of writing, whatever the results hold.
+  bool may_be_counter(const std::string& column, const std::set<long double>& numbers) const {
+    const auto origin = contract_.identifying.find(column);
+    const bool is_own = origin == contract_.identifying.end() ? contract_.computed.contains(column)
+                                                              : origin->second != column && !is_only_copy(column);
+    if (contract_.mode == OutputContract::Mode::kUpdates || column == kKeyField || !is_own) return false;
+    const bool has_gaps = *numbers.rbegin() - *numbers.begin() + 1 != static_cast<long double>(numbers.size());
+    if (*numbers.begin() < 0 || has_gaps || (!traced_ && numbers.size() < reference_.expected.size())) return false;
+    const auto advances = [](const NumberTrend& trend) {
+      return trend.whole && trend.rises && (!trend.falls || trend.restarts);
+    };
+    return (advances(number_trend_by(column, runs_, "")) || advances(number_trend_by(column, runs_, kKeyField))) &&
+           !counts_by_content(column) && is_dispensable(column);
+  }
+
+ private:
+  bool is_only_copy(const std::string& column) const {
+    const auto own = contract_.identifying.find(column);
+    const auto has_same_origin = [&](const auto& each) { return each.second == own->second; };
+    return own != contract_.identifying.end() && std::ranges::count_if(contract_.identifying, has_same_origin) == 1;
+  }
+
+  /// Whether the results differ from each other without the column.
+  bool is_dispensable(const std::string& column) const {
+    return count_alike(sorted_fields(reference_.expected, column)) == 0;
+  }
+
+  /// Whether a number counts the results of each key, or of each value of a copied field. That is state.
+  bool counts_by_content(const std::string& column) const {
+    const auto counts_by = [&](const std::string& field) {
+      const NumberTrend trend = number_trend_by(column, runs_, field);
+      return trend.rises && trend.steps_by_one && trend.series > 1;
+    };
+    return counts_by(kKeyField) ||
+           std::ranges::any_of(contract_.identifying, [&](const auto& each) { return counts_by(each.first); });
+  }
+
+  const Reference& reference_;
+  const OutputContract& contract_ = reference_.contract;
+  std::span<const std::vector<Row>> runs_;
+  const ReferenceRuns& streams_;
+  bool traced_ = reference_.is_traced(streams_.input);
+};
+
+}  // namespace
+
+bool names_id(const std::string& field) {
+  const std::string name = field.substr(field.rfind('.') + 1);
+  return name == "id" || name == "ID" || name.ends_with("_id") || name.ends_with("Id") || name == "rowid";
+}
+
+void guess_numbering(Reference& reference, std::span<const std::vector<Row>> runs, const ReferenceRuns& streams,
+                     const OutputSpec& spec) {
+  OutputContract& contract = reference.contract;
+  const NumberingGuess guess(reference, runs, streams);
+  for (const auto& [column, texts] : column_texts(reference.expected)) {
+    const auto term = contract.computed.find(column);
+    if (is_listed(column, spec.compare) || is_listed(column, spec.identity) ||
+        (term != contract.computed.end() && term->second.certain() != ColumnRole::kUnknown))
+      continue;
+    std::set<long double> numbers;
+    for (const std::string& text : texts) numbers.insert(number_in(text).value_or(-1));
+    if (guess.may_be_serial(column, numbers)) contract.serials.insert(column);
+    if (guess.may_be_counter(column, numbers) || reference.reader.may_follow_clock(column))
+      contract.counters.insert(column);
+  }
+}
+
+}  // namespace wavetank::real

@@ -1,0 +1,19 @@
+// Columns that may only number the results: a database's serial number, or the counter of a process.
+#pragma once
+
+#include <span>
+#include <string>
+#include <vector>
+
+#include "real/compare/reference.h"
+
+namespace wavetank::real {
+
+/// Whether a field is called like an id. Where its integers differ between the fault-free runs, it is masked.
+bool names_id(const std::string& field);
+
+/// Fills OutputContract::serials and counters. The rest of `reference` is complete, and `runs` are its two runs.
+void guess_numbering(Reference& reference, std::span<const std::vector<Row>> runs, const ReferenceRuns& streams,
+                     const OutputSpec& spec);
+
+}  // namespace wavetank::real

@@ -1,0 +1,94 @@
+// Requests to services are not parsed, so only the scenario shows what an output reads.
+#include "real/compare/store_coverage.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <cctype>
+#include <map>
+#include <set>
+
+#include "real/cause/story.h"
+#include "verify/sources/database.h"
+
+namespace wavetank::real {
+namespace {
+
+/// By its name or its port.
+bool names_service(const OutputSpec& output, const ServiceSpec& service) {
+  const auto words = [](std::string text) {
+    std::ranges::replace_if(
+        text, [](unsigned char c) { return std::isalnum(c) == 0; }, ' ');
+    return " " + text + " ";
+  };
+  // The path of a URL is the database's name, and an argument with spaces is mostly a query.
+  std::string text = verify::is_postgres_address(output.database) ? output.database : "";
+  if (std::ranges::count(text, '/') > 2) text.erase(text.rfind('/'));
+  for (const std::string& word : output.command)
+    if (word.find(' ') == std::string::npos || output.command.front().ends_with("sh")) text += " " + word;
+  return words(text).find(words(service.name)) != std::string::npos ||
+         (service.port != 0 && words(text).find(fmt::format(" {} ", service.port)) != std::string::npos);
+}
+
+/// An output that names no service can read one that no other names, but only if there is such an output for each.
+std::vector<std::string> readers_of_service(const ServiceSpec& service, const ApplicationSpec& spec,
+                                            const std::vector<const ServiceSpec*>& stores) {
+  const bool shares_files =
+      fmt::format("{} {}", service.command, service.env).find("WAVETANK_SHARED") != std::string::npos;
+  std::vector<std::string> named;
+  std::vector<std::string> possible;
+  for (const OutputSpec& output : spec.outputs) {
+    if (spec.is_topic(output) || output.guarantee == "none") continue;
+    const auto is_named = [&](const ServiceSpec& each) {
+      return output.name == each.name || names_service(output, each);
+    };
+    if (is_named(service)) named.push_back(output.name);
+    if (std::ranges::none_of(spec.services, is_named) &&
+        (shares_files || !output.command.empty() || verify::is_postgres_address(output.database)))
+      possible.push_back(output.name);
+  }
+  const auto unnamed = std::ranges::count_if(stores, [&](const ServiceSpec* each) {
+    return std::ranges::none_of(spec.outputs, [&](const OutputSpec& output) {
+      return output.name == each->name || names_service(output, *each);
+    });
+  });
+  const bool guessed =
+      named.empty() && spec.output(service.name).guarantee != "none" && std::ssize(possible) >= unnamed;
+  return guessed ? possible : named;
+}
+
+}  // namespace
+
+StoreCoverage store_coverage(const ApplicationSpec& spec, const Record& record) {
+  const std::vector<RecordedNode>& nodes = record.header.nodes;
+  std::map<std::string, std::set<NodeId>> callers;
+  for (const Exchange& each : record.exchanges)
+    if (each.at >= Time{} && each.server < nodes.size()) callers[nodes[each.server].role].insert(each.client);
+  std::vector<const ServiceSpec*> stores;
+  for (const ServiceSpec& service : spec.services)
+    if (!service.http && !service.schema_registry && callers.contains(service.name)) stores.push_back(&service);
+  StoreCoverage coverage;
+  std::vector<std::string> parts;
+  for (const ServiceSpec* store : stores) {
+    const std::vector<std::string> readers = readers_of_service(*store, spec, stores);
+    parts.push_back(readers.empty() ? "to " + store->name
+                                    : fmt::format("to {} outside `{}`", store->name, fmt::join(readers, "` and `")));
+    if (!readers.empty() || spec.output(store->name).guarantee == "none") continue;
+    for (const InputEntry& each : record.input)
+      if (coverage.doubt.empty() && each.request && each.acknowledged == Time::never() &&
+          callers[store->name].contains(each.request->server))
+        coverage.doubt = fmt::format(
+            "{0} failed, and may have left a part of its results in {1}, which no output reads by its name or port. "
+            "List its table under `outputs`, or `{1}: {{guarantee: none}}` if it holds no results",
+            place_text(each), store->name);
+  }
+  if (!parts.empty())
+    coverage.caveat = fmt::format(
+        "Whatever the application wrote {} was not judged. A lost or partial result shows only in the tables that "
+        "`outputs` lists.",
+        fmt::join(parts, ", or "));
+  return coverage;
+}
+
+}  // namespace wavetank::real

@@ -1,0 +1,357 @@
+// Collects the rulings on all outputs into one finding for each guarantee.
+#include "real/compare/verdict.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <iterator>
+#include <span>
+
+#include "env/counted.h"
+#include "oracle/guarantee.h"
+#include "real/cause/story.h"
+#include "real/compare/contract_terms.h"
+#include "real/compare/failed_requests.h"
+#include "real/compare/other_readings.h"
+#include "real/compare/rulings.h"
+#include "real/compare/sight.h"
+#include "real/compare/stalled_output.h"
+#include "real/compare/store_coverage.h"
+#include "real/compare/tracing.h"
+#include "real/judge/controls.h"
+#include "scenarios/stall_waiver.h"
+
+namespace wavetank::real {
+namespace {
+
+constexpr size_t kMostWitnessesOfKind = 5;
+/// A damaged result lists all inputs of its key. The results beyond this many entries get an unknown cause.
+constexpr size_t kMostListedInputs = 2'000'000;
+
+class Verdicts {
+ public:
+  Verdicts(const Record& record, const OutputReview& review, bool caught_up, scenarios::RunResult& run)
+      : review_(review),
+        record_(record),
+        input_(review.input()),
+        letters_(review.dead_letters()),
+        requests_(record, review),
+        last_failed_(record.last_failed_request()),
+        caught_up_(caught_up),
+        replayed_(Activity::replay(record).replayed()),
+        run_(run) {}
+
+  void add(const JudgedOutput& output) {
+    run_.counts.output_records += std::ranges::count(output.own.records, true, &StoredRecord::current);
+    if (run_.real) std::ranges::move(contract_terms(output, input_), std::back_inserter(run_.real->contract));
+    if (!output.has_reference) {
+      if (!output.dead_letters && !output.own.records.empty()) unknown_topics_.push_back(output.spec.name);
+      return;
+    }
+    const OutputComparison found = compare_output(
+        output.reference.contract, {requests_.expected_of(output), output.effects, letters_.inputs}, input_);
+    add_finding(output, found);
+    if (output.reference.doubt.empty() && !requests_.obscures(output))
+      judgement_.missing += found.lost.size() + found.lower.size() + found.impossible.size() + found.changed.size();
+    if (output.dead_letters) return;
+    add_times(output);
+    std::ranges::move(traced_results(output, input_), std::back_inserter(judgement_.results));
+    std::ranges::copy(found.lost_inputs, std::back_inserter(judgement_.lost));
+    std::ranges::copy(found.wrong_inputs, std::back_inserter(judgement_.wrong));
+  }
+
+  /// `doubt`, unless it is empty, concerns all outputs.
+  OutputJudgement finish(const std::string& doubt) {
+    if (findings_.empty()) finding_of(false).waivers.emplace_back("the application has no output that is judged");
+    for (auto& [guarantee, finding] : findings_) {
+      add_common_waivers(finding);
+      if (!doubt.empty()) finding.waivers.push_back(doubt);
+      finding.verdict = finding.violations > 0    ? Verdict::kViolated
+                        : finding.waivers.empty() ? Verdict::kHolds
+                                                  : Verdict::kWaived;
+      run_.findings.push_back(std::move(finding));
+    }
+    run_.counts.dead_letters = letters_.count;
+    if (letters_.count > 0)
+      run_.caveats.push_back(
+          fmt::format("The faults sent {} to a topic for dead letters. Their results count as diverted, not as lost.",
+                      quantity(letters_.count, "record")));
+    if (std::string caveat = requests_.caveat(); !caveat.empty()) run_.caveats.push_back(std::move(caveat));
+    std::ranges::move(sights_, std::back_inserter(run_.caveats));
+    std::ranges::sort(judgement_.lost);
+    std::ranges::sort(judgement_.wrong);
+    return std::move(judgement_);
+  }
+
+ private:
+  Finding& finding_of(bool exactly_once) {
+    const oracle::Guarantee guarantee =
+        exactly_once ? oracle::Guarantee::kExactlyOnce : oracle::Guarantee::kAtLeastOnce;
+    const char* const sentence = exactly_once ? "The output has the results of a run without faults, each exactly once."
+                                              : "The output has every result of a run without faults.";
+    return findings_.try_emplace(guarantee, Finding{std::string(oracle::invariant_of(guarantee)), sentence})
+        .first->second;
+  }
+
+  void add_finding(const JudgedOutput& output, const OutputComparison& found) {
+    Finding& finding = finding_of(output.exactly_once());
+    const std::string& name = output.spec.name;
+    Sight sight = output.own.unreadable.empty() ? test_sight(output, input_)
+                                                : Sight{"", "it could not be read: " + output.own.unreadable};
+    if (sight.blind_spot.empty()) sight.blind_spot = requests_.doubt_about(output);
+    if (sight.complete)
+      finding.sentence += fmt::format(" (Self-test of {}: {}.)", name, sight.line);
+    else if (!sight.line.empty())
+      sights_.push_back(fmt::format("{}: {}.", name, sight.line));
+    if (!sight.blind_spot.empty())
+      finding.waivers.push_back(fmt::format("{} cannot be judged: {}", name, sight.blind_spot));
+    std::vector<std::string> parts;
+    if (output.reference.doubt.empty() && output.own.unreadable.empty() && !requests_.obscures(output))
+      for (const Ruling& ruling : weighed_rulings(output, found, finding)) {
+        parts.push_back(fmt::format("{} {}", ruling.differences->size(), ruling.word));
+        apply(ruling, output, finding);
+      }
+    if (std::string doubt = caught_up_ ? "" : doubt_beyond_stall(output, found, record_); !doubt.empty())
+      finding.waivers.push_back(std::move(doubt));
+    if (sight.blind_spot.empty() && !output.exactly_once() && !output.dead_letters)
+      add_replay_limits(output, found, finding);
+    if (parts.empty()) parts.emplace_back(sight.blind_spot.empty() ? "all as without faults" : "not judged");
+    finding.summary += fmt::format("{}{}: {} expected, {}", finding.summary.empty() ? "" : "; ", name,
+                                   quantity(found.expected, "result"), fmt::join(parts, ", "));
+  }
+
+  /// A violation becomes a doubt if a failed request, a guess or the timing of the input may explain it. A pass that
+  /// rests on a guess adds a waiver to `finding`.
+  std::vector<Ruling> weighed_rulings(const JudgedOutput& output, const OutputComparison& found,
+                                      Finding& finding) const {
+    std::vector<Ruling> rulings = rulings_on(output, found, letters_, caught_up_);
+    for (Ruling& ruling : rulings) requests_.weigh(output, found, ruling);
+    const std::string guess =
+        doubt_of_other_readings({output, found, rulings, letters_, requests_, caught_up_}, review_);
+    const std::string timing = timing_doubt(record_.header.controls, output.spec.name);
+    if (!guess.empty() && std::ranges::count(rulings, Ruling::Weight::kViolation, &Ruling::weight) == 0)
+      finding.waivers.push_back(fmt::format("{} may have damaged results, {}", output.spec.name, guess));
+    for (Ruling& ruling : rulings) {
+      // No timing makes an application write the very same result twice.
+      const bool has_copies = ruling.differences == &found.duplicated && found.copies > 0;
+      const std::string& doubt = !guess.empty() || has_copies ? guess : timing;
+      if (ruling.weight != Ruling::Weight::kViolation || doubt.empty()) continue;
+      ruling.weight = Ruling::Weight::kDoubt;
+      ruling.doubt = doubt;
+    }
+    return rulings;
+  }
+
+  void apply(const Ruling& ruling, const JudgedOutput& output, Finding& finding) {
+    const Differences& all = *ruling.differences;
+    const bool violated = ruling.weight == Ruling::Weight::kViolation;
+    if (ruling.kind == DamagedResult::Kind::kDuplicated && (violated || !output.dead_letters))
+      finding.doubled += all.size();
+    if (ruling.weight == Ruling::Weight::kDoubt)
+      finding.waivers.push_back(fmt::format("{} has {} {} ({}), {}", output.spec.name, quantity(all.size(), "result"),
+                                            ruling.word, all.front().text, ruling.doubt));
+    if (!violated) return;
+    finding.violations += all.size();
+    if (ruling.kind == DamagedResult::Kind::kLost) finding.lost += all.size();
+    for (size_t i = 0; i < all.size() && listed_inputs_ < kMostListedInputs; ++i) {
+      if (i < kMostWitnessesOfKind)
+        finding.witnesses.push_back(fmt::format(
+            "{}: {}: {}{}", output.spec.name, ruling.word, all[i].text,
+            ruling.kind == DamagedResult::Kind::kLost ? requests_.outcome_behind(output, all[i].fields) : ""));
+      DamagedResult& damaged = judgement_.damaged.emplace_back(describe(all[i], ruling.kind, output));
+      damaged.check = finding.invariant;
+      listed_inputs_ += damaged.inputs.size();
+    }
+  }
+
+  DamagedResult describe(const ResultDifference& difference, DamagedResult::Kind kind,
+                         const JudgedOutput& output) const {
+    const Reference& reference = output.reference;
+    Fields name = reference.contract.identity_of(difference.fields);
+    // The Kafka key mostly repeats a field, and a call's address is the same for all results.
+    std::erase_if(name, [&](const auto& field) {
+      const auto repeats = [&](const auto& other) {
+        return other.first != kKeyField && other.second.text == field.second.text;
+      };
+      return field.first == kKeyField
+                 ? std::ranges::any_of(difference.fields, repeats)
+                 : reference.reader.omits(column_of(field.first)) ||
+                       (is_within(field.first, "request") && !reference.contract.identifying.contains(field.first));
+    });
+    DamagedResult result{kind, output.spec.name, fields_text(name.empty() ? difference.fields : name),
+                         reference.contract.inputs_of(difference.fields, input_)};
+    if (difference.expected != nullptr) result.expected = *difference.expected;
+    for (const StoredRecord* record : difference.found) result.found.push_back(*record);
+    if (const std::string& field = reference.reader.idempotency_key(); difference.by_idempotency_key)
+      result.idempotency_key =
+          field.substr(field.starts_with(kHeaderPrefix) ? std::string_view(kHeaderPrefix).size() : 0);
+    return result;
+  }
+
+  void add_replay_limits(const JudgedOutput& output, const OutputComparison& found, Finding& finding) {
+    if (!found.higher.empty())
+      run_.caveats.push_back(
+          fmt::format("{}: {} {} higher than without faults, such as {}. At-least-once allows that after a replay, "
+                      "but a higher count can hide a loss.",
+                      output.spec.name, quantity(found.higher.size(), "result"),
+                      found.higher.size() == 1 ? "is" : "are", found.higher.front().text));
+    if (!found.shifted.empty())
+      run_.caveats.push_back(fmt::format("{}: {} of `averages` differed, such as {}. That can hide a loss.",
+                                         output.spec.name, quantity(found.shifted.size(), "value"),
+                                         found.shifted.front().text));
+    if (output.reference.alike > 0 && (replayed_ || !found.duplicated.empty()))
+      finding.waivers.push_back(
+          fmt::format("{} has {} that are equal to another, and a replay could hide a loss among them",
+                      output.spec.name, quantity(output.reference.alike, "result")));
+  }
+
+  void add_common_waivers(Finding& finding) const {
+    if (!caught_up_) finding.waivers.emplace_back(scenarios::kStallWaiver);
+    if (last_failed_ != nullptr && caught_up_)
+      finding.waivers.push_back(fmt::format(
+          "{} {}, and too few later requests show that its server has recovered. If the fault outlasted the "
+          "input, send more",
+          place_text(*last_failed_), last_failed_->error));
+    for (const std::string& topic : unknown_topics_)
+      finding.waivers.push_back(
+          fmt::format("the topic {} was written only under the fault. If it takes records that the application gave "
+                      "up on, set `dead_letters: true` for it; if it holds no results, set `guarantee: none`",
+                      topic));
+    for (const std::string& topic : letters_.uncertain_topics)
+      if (std::ranges::count(unknown_topics_, topic) == 0)
+        finding.waivers.push_back(
+            fmt::format("the topic {} got further input records under the fault. If it takes records that the "
+                        "application gave up on, set `dead_letters: true` for it, and otherwise `dead_letters: false`",
+                        topic));
+  }
+
+  void add_times(const JudgedOutput& output) {
+    OutputTimes times = output_times(output.reference, output.own, output.effects.rows, input_);
+    if (times.results.empty()) return;
+    if (times.relative)
+      run_.caveats.push_back(fmt::format(
+          "{}: no field names the input of a result, so its latency is the delay beyond that without faults.",
+          output.spec.name));
+    judgement_.times[output.spec.name] = std::move(times.results);
+    judgement_.times_without_faults[output.spec.name] =
+        output_times(output.reference, output.without_faults, output.reference.all, input_).results;
+  }
+
+  const OutputReview& review_;
+  const Record& record_;
+  const InputIndex& input_;
+  DeadLetters letters_;
+  FailedRequests requests_;
+  const InputEntry* last_failed_;
+  bool caught_up_;
+  bool replayed_;
+  scenarios::RunResult& run_;
+  OutputJudgement judgement_;
+  size_t listed_inputs_ = 0;
+  std::map<oracle::Guarantee, Finding> findings_;
+  std::vector<std::string> unknown_topics_;  // they may take dead letters, or results that the fault has made wrong
+  std::vector<std::string> sights_;
+};
+
+std::string summary_of(const JudgedOutput& output) {
+  const Reference& reference = output.reference;
+  const bool updates = reference.contract.mode == OutputContract::Mode::kUpdates;
+  const bool windows = reference.contract.key.size() > 1 && !reference.contract.windows.empty();
+  return fmt::format("{}{}, {}{}", updates ? "the last value of " : "",
+                     quantity(reference.expected.size(), !updates  ? "result"
+                                                         : windows ? "window"
+                                                                   : "key"),
+                     output.dead_letters     ? "dead letters"
+                     : output.exactly_once() ? "exactly once"
+                                             : "at least once",
+                     reference.reader.idempotency_key().empty()
+                         ? ""
+                         : fmt::format("; repetitions under one `{}` count once", reference.reader.idempotency_key()));
+}
+
+/// Many clients print one page by default. The output then stops growing at a round size while its input goes on.
+size_t row_limit_of(const JudgedOutput& output, const InputIndex& input, const Record& record) {
+  const Reference& reference = output.reference;
+  const size_t size = reference.expected.size();
+  if (output.spec.command.empty() || reference.contract.mode == OutputContract::Mode::kUpdates || size == 0 ||
+      size % 10 != 0)
+    return 0;
+  size_t last = 0;
+  for (size_t i = 0; i < size; ++i)
+    last = std::max(last, reference.contract.cause_of(reference.all[i].fields, input).value_or(SIZE_MAX));
+  if (last == SIZE_MAX) return 0;
+  const auto inputs_from = [&](size_t first) {
+    return std::ranges::count(std::span(record.input).subspan(first), record.input[last].topic, &InputEntry::topic);
+  };
+  return inputs_from(last + 1) * 5 >= inputs_from(0) ? size : 0;
+}
+
+}  // namespace
+
+OutputJudgement judge_by_reference(const ApplicationSpec& spec, const Record& record, bool caught_up,
+                                   scenarios::RunResult& run) {
+  const OutputReview review(spec, record);
+  Verdicts verdicts(record, review, caught_up, run);
+  for (const JudgedOutput& output : review.outputs()) verdicts.add(output);
+  const StoreCoverage stores = store_coverage(spec, record);
+  if (!stores.caveat.empty())
+    run.caveats.insert(run.caveats.begin(), stores.caveat);  // a summary shows only the first few
+  return verdicts.finish(stores.doubt);
+}
+
+std::vector<std::string> changed_outputs(const ApplicationSpec& spec, const Record& record, bool caught_up) {
+  const OutputReview review(spec, record);
+  const FailedRequests requests(record, review);
+  std::vector<std::string> names;
+  for (const JudgedOutput& output : review.outputs()) {
+    if (!output.has_reference || !output.own.unreadable.empty() || requests.obscures(output)) continue;
+    const OutputComparison found =
+        compare_output(output.reference.contract, {requests.expected_of(output), output.effects}, review.input());
+    const auto is_change = [&](const Ruling& ruling) {
+      return ruling.weight == Ruling::Weight::kViolation ||
+             (ruling.weight == Ruling::Weight::kDoubt && ruling.differences == &found.changed);
+    };
+    if (std::ranges::any_of(rulings_on(output, found, {}, caught_up), is_change)) names.push_back(output.spec.name);
+  }
+  return names;
+}
+
+std::vector<LearntOutput> learnt_outputs(const ApplicationSpec& spec, const Record& record) {
+  std::vector<LearntOutput> all;
+  const OutputReview review(spec, record);
+  for (const JudgedOutput& output : review.outputs()) {
+    const Sight sight = test_sight(output, review.input());
+    all.push_back({with_contract(output, review.input()),
+                   summary_of(output) + (sight.line.empty() ? "" : "; ") + sight.line, sight.blind_spot,
+                   output.dead_letters, row_limit_of(output, review.input(), record),
+                   contract_terms(output, review.input())});
+  }
+  return all;
+}
+
+std::optional<ReferenceOrigins> reference_origins(const ApplicationSpec& spec, const Record& record) {
+  const OutputReview review(spec, record);
+  ReferenceOrigins origins;
+  for (const Stream& stream : record.streams) {
+    if (stream.reference == 0) continue;
+    std::vector<InputPlace>& places = origins.emplace_back();
+    const auto output =
+        std::ranges::find(review.outputs(), stream.name, [](const JudgedOutput& each) { return each.spec.name; });
+    if (output == review.outputs().end()) continue;
+    if (output->reference.contract.mode == OutputContract::Mode::kUpdates) return std::nullopt;
+    for (const StoredRecord& each : stream.records) {
+      std::set<std::optional<size_t>> causes;
+      for (const Row& row : output->reference.reader.decode(each))
+        causes.insert(output->dead_letters ? review.input().source_of(each, row.fields)
+                                           : output->reference.contract.cause_of(row.fields, review.input()));
+      const std::optional<size_t> cause = causes.size() == 1 ? *causes.begin() : std::nullopt;
+      if (!cause || !each.current) return std::nullopt;
+      const InputEntry& input = record.input[*cause];
+      places.push_back({{input.topic, input.partition}, input.offset});
+    }
+  }
+  return origins;
+}
+
+}  // namespace wavetank::real

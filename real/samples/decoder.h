@@ -1,0 +1,35 @@
+// RecordDecoder: the fields of the records of one input or output.
+#pragma once
+
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "real/record/record.h"
+#include "real/samples/fields.h"
+#include "verify/sources/avro_schema.h"
+
+namespace wavetank::real {
+
+/// Precedes the name of a header in that of its field.
+inline constexpr const char* kHeaderPrefix = "header.";
+
+class RecordDecoder {
+ public:
+  /// Values are Avro if `header` has a schema for the streams' topic. They are Protobuf if all values in `examples`
+  /// are well-formed messages; their fields are then named by number. `examples` must not be empty.
+  RecordDecoder(const std::vector<const Stream*>& examples, const RecordHeader& header);
+
+  /// With its headers and its key: `kafka.key`, or for an HTTP call `request.1`, `request.2` and so on.
+  Fields decode(const StoredRecord& record) const;
+  bool is_protobuf() const { return protobuf_; }
+
+ private:
+  Fields decode_value(std::string_view value) const;
+
+  Stream::Kind kind_;
+  std::shared_ptr<verify::AvroSchema> avro_;
+  bool protobuf_ = false;
+};
+
+}  // namespace wavetank::real

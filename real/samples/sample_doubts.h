@@ -1,0 +1,14 @@
+// The signs that a sample was not read as its author meant it.
+#pragma once
+
+#include <vector>
+
+#include "real/samples/sample_fields.h"
+
+namespace wavetank::real {
+
+/// Warnings, because a user may send malformed records on purpose. An input that states `format: lines` gets none
+/// about its lines.
+std::vector<scenarios::Problem> doubts_about(const OriginalSample& sample);
+
+}  // namespace wavetank::real

@@ -1,0 +1,40 @@
+// The records of a sample, with the places of the fields that a repetition changes.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "real/samples/sample_file.h"
+#include "real/samples/sample_time.h"
+
+namespace wavetank::real {
+
+struct OriginalRecord : SavedRecord {
+  std::optional<FieldPlace> id = {};      ///< in the value
+  std::optional<FieldPlace> key_id = {};  ///< in the key, if that changes too
+  struct EventTime {
+    FieldPlace place;
+    SampleTime time;
+  };
+  std::optional<EventTime> event_time = {};
+};
+
+struct OriginalSample {
+  InputSpec input;
+  std::string format;    ///< in which the file was read
+  std::string detected;  ///< that it seems to have; equal to `format` if the input states one
+  std::vector<OriginalRecord> records = {};
+  bool partial = false;  ///< the file is large, and only the records that are sent were read
+  std::vector<std::string> header = {};
+  char separator = ',';
+
+  uint64_t sent_records() const { return input.records != 0 ? input.records : records.size(); }
+  /// How often the file begins again.
+  uint64_t rounds() const { return (sent_records() - 1) / records.size(); }
+};
+
+/// An input without a `format` is read as lines wherever that works, so that a stored scenario keeps its input.
+tl::expected<OriginalSample, scenarios::Problem> read_original_sample(const InputSpec& input);
+
+}  // namespace wavetank::real

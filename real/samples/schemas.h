@@ -1,0 +1,30 @@
+// The Avro schemas that a scenario names. A record keeps their texts, so that it can be judged on another machine.
+#pragma once
+
+#include <vector>
+
+#include "real/application/spec.h"
+#include "real/record/record.h"
+#include "real/services/schema_registry.h"
+#include "scenarios/text/problem.h"
+
+namespace wavetank::real {
+
+/// Calls `visit` with the topic and the path of each file; a registry's `schemas` have the topic "". `spec` is an
+/// ApplicationSpec.
+template <class Spec, class Visit>
+void for_each_schema(Spec& spec, const Visit& visit) {
+  for (auto& input : spec.inputs)
+    for (auto& path : input.schema) visit(input.name, path);
+  for (auto& output : spec.outputs)
+    for (auto& path : output.schema) visit(output.name, path);
+  for (auto& service : spec.services)
+    if (!service.schemas.empty()) visit("", service.schemas);
+}
+
+/// Fails unless each file is a valid .avsc file or a registry's saved response.
+tl::expected<std::vector<TopicSchema>, scenarios::Problem> read_schemas(const ApplicationSpec& spec);
+/// A registry with the schemas in the file that a service names as `schemas`; an empty one for "".
+tl::expected<SchemaRegistry, scenarios::Problem> read_registry(const std::string& path);
+
+}  // namespace wavetank::real

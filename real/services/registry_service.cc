@@ -1,0 +1,141 @@
+// Records are decoded within their run, because a registry may give a schema another id in the next one.
+#include "real/services/registry_service.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
+#include "env/escape.h"
+#include "real/samples/sample_fields.h"
+#include "real/samples/schemas.h"
+#include "real/services/http_endpoint.h"
+#include "verify/sources/schema_registry.h"
+
+namespace wavetank::real {
+namespace {
+
+/// The ids in the keys or values of a sample. None if they could all be binary numbers or UUIDs.
+std::set<uint32_t> dumped_schema_ids(const OriginalSample& sample, bool keys) {
+  std::set<uint32_t> ids;
+  bool certain = !keys && !sample.input.schema.empty();
+  for (const OriginalRecord& each : sample.records)
+    if (const auto& bytes = keys ? each.record.key : each.record.value; bytes && schema_id_in(*bytes) != 0) {
+      ids.insert(schema_id_in(*bytes));
+      certain |= bytes->size() != 8 && bytes->size() != 16;
+    }
+  return certain ? ids : std::set<uint32_t>();
+}
+
+/// The input's `schema`, which is `text`, can stand for one id of its values.
+tl::expected<void, scenarios::Problem> add_dumped_ids(const OriginalSample& sample, const std::string& text,
+                                                      SchemaRegistry& registry) {
+  for (const bool keys : {false, true}) {
+    std::set<uint32_t> ids = dumped_schema_ids(sample, keys);
+    std::erase_if(ids, [&](uint32_t id) { return registry.knows(id); });
+    if (ids.size() > (keys || text.empty() ? 0U : 1U))
+      return sample_problem(
+          sample.input, 0,
+          fmt::format("the schema registry lacks ids that the {} refer to: {}", keys ? "keys" : "values",
+                      escape::excerpt(fmt::to_string(fmt::join(ids, ", ")))),
+          "save your registry's response to `GET /schemas`, and name that file as the service's `schemas`; for values "
+          "with one id, the input's `schema` is enough");
+    for (const uint32_t id : ids) registry.add_avro(sample.input.name + "-value", text, id);
+  }
+  return {};
+}
+
+class RegistryService final : public Output {
+ public:
+  RegistryService(Site& site, const RoleSetup& role, SchemaRegistry registry)
+      : site_(site), role_(role), registry_(std::move(registry)) {
+    if (role.http) endpoint_ = http_endpoint(site, role, [this](const StoredRecord& call) { return answer(call); });
+  }
+
+  std::vector<Stream> read_back() override { return {}; }
+
+  void decode(std::vector<Stream>& streams) override {
+    for (Stream& stream : streams)
+      for (StoredRecord& record : stream.records) {
+        if (record.key) record.decoded_key = decoded(*record.key, stream.unreadable);
+        if (record.value) record.decoded_value = decoded(*record.value, stream.unreadable);
+      }
+  }
+
+ private:
+  using Schema = std::shared_ptr<verify::AvroSchema>;
+
+  HttpSession::Reply answer(const StoredRecord& call) {
+    const std::string request = call.key.value_or("");
+    if (auto reply = registry_.answer(request, call.value.value_or(""))) return std::move(*reply);
+    abandon(
+        fmt::format("the built-in schema registry cannot answer `{}`", escape::excerpt(request, 200)),
+        fmt::format("give the service {} a `command` that starts a real registry{}", role_.role,
+                    request.starts_with("POST") ? ". The built-in one compares only Avro schemas, so a new version of "
+                                                  "another type needs the level NONE, which `setup` can PUT to /config"
+                                                : ""));
+  }
+
+  std::optional<std::string> decoded(std::string_view bytes, std::string& error) {
+    const uint32_t id = schema_id_in(bytes);
+    if (id == 0 || id > INT32_MAX || !error.empty()) return std::nullopt;
+    if (!schemas_.contains(id)) {
+      const Result<Schema> schema = role_.http ? registry_.avro(id) : fetch(id);
+      if (!schema) {
+        error = fmt::format("{} did not supply the schema {} ({})", role_.role, id, schema.error().message);
+        return std::nullopt;
+      }
+      schemas_[id] = *schema;
+    }
+    if (std::string json; schemas_[id] && schemas_[id]->decode(bytes.substr(kRegistryPrefix), json)) return json;
+    return std::nullopt;
+  }
+
+  /// From within the registry's own node, where no network fault is in the way.
+  Result<Schema> fetch(uint32_t id) {
+    using Fetched = Result<verify::RegisteredSchema>;
+    const verify::KafkaOptions options{.schema_registry = fmt::format("http://127.0.0.1:{}", role_.port)};
+    std::optional<Fetched> fetched;
+    site_.world.network.within(site_.setup.roster.nodes_of(role_.role).front(), [&] {
+      site_.world.loop.offload([id, options] { return verify::fetch_schema(id, options, verify::Control()); },
+                               [&fetched](Fetched result) { fetched = std::move(result); });
+    });
+    while (!fetched) site_.step();
+    return fetched->map([](const verify::RegisteredSchema& schema) -> Schema {
+      return schema.type == "AVRO" ? verify::AvroSchema::parse(schema.texts).value_or(nullptr) : nullptr;
+    });
+  }
+
+  Site& site_;
+  const RoleSetup& role_;
+  SchemaRegistry registry_;
+  std::unique_ptr<Output> endpoint_;
+  std::map<uint32_t, Schema> schemas_;  // null: the id is unknown, or is not Avro's
+};
+
+}  // namespace
+
+tl::expected<SchemaRegistry, scenarios::Problem> initial_registry(const ApplicationSpec& spec) {
+  const auto service = std::ranges::find(spec.services, true, &ServiceSpec::schema_registry);
+  if (service == spec.services.end() || !service->command.empty()) return {};
+  auto registry = read_registry(service->schemas);
+  const auto schemas = read_schemas(spec);
+  if (!registry || !schemas) return tl::unexpected(registry ? schemas.error() : registry.error());
+  for (const InputSpec& input : spec.inputs) {
+    const auto own = std::ranges::find(*schemas, input.name, &TopicSchema::topic);
+    const auto added = read_original_sample(input).and_then([&](const OriginalSample& sample) {
+      return add_dumped_ids(sample, own == schemas->end() ? "" : own->text, *registry);
+    });
+    if (!added) return tl::unexpected(added.error());
+  }
+  for (const TopicSchema& schema : *schemas) registry->add_avro(schema.topic + "-value", schema.text);
+  return registry;
+}
+
+std::unique_ptr<Output> registry_service(Site& site, const RoleSetup& role, const ApplicationSpec& spec) {
+  auto registry = initial_registry(spec);
+  if (!registry) abandon(registry.error().message, registry.error().hint);
+  return std::make_unique<RegistryService>(site, role, std::move(*registry));
+}
+
+}  // namespace wavetank::real
