@@ -22,7 +22,7 @@ set(wavetank_shared_units
     "faults(/kinds)?"
     "import(/.*)?"
     "oracle/(evaluators|reference|rows)"
-    "real/(application|cause|compare|samples|search|services)"
+    "real/(application|cause|compare|samples|search|services|flink/trials|kafka/trials)"
     "real/(host|kafka|progress|proxy|record)"
     "real(/flink|/job|/judge|/run)?"
     "reports/(formats|verification)"

@@ -179,8 +179,13 @@ void add_real_options(CLI::App& command, Request& request, std::vector<CLI::Opti
                   command.add_flag("--wall-time", own.wall_time,
                                    "Run in wall time, although a Flink job or a reproducer defaults to virtual time")});
   if (command.get_name() == "sweep" || command.get_name() == "test")
-    add("--budget", "TIME", own.budget, "Stop trying faults after this time (default: 30min; 10min for combinations)");
+    add("--budget", "TIME", own.budget,
+        command.get_name() == "sweep"
+            ? "Stop trying faults after this time (default: 30min)"
+            : "Stop trying faults this long after the first (default: 2h for the standard set, 10min for more)");
   if (command.get_name() == "explore" || command.get_name() == "test") {
+    options.push_back(command.add_flag("--quick", own.quick,
+                                       "Try only about 25 faults, which touch every kind of node, step and fault"));
     add("--resume", "FILE", own.resume,
         "Keep the search's progress in this file, and skip the faults that passed before");
     add("--longest-error", "TIME", own.longest_error, "Let an error or a delay last up to this long (default: 60s)");

@@ -16,6 +16,7 @@
 #include "real/search/progress_file.h"
 #include "real/search/search.h"
 #include "real/search/trial_verdict.h"
+#include "scenarios/suite/pool.h"
 #include "scenarios/suite/real_search.h"
 #include "scenarios/suite/verdict.h"
 #include "scenarios/text/reader.h"
@@ -25,12 +26,18 @@ namespace {
 
 void tell_progress(const std::string& line) { fmt::print(stderr, "{}\n", escape::terminal(line)); }
 
+/// Without --budget, the standard set may take this long, and further faults end much earlier.
+constexpr Duration kDefaultBudget = 7200_s;
+constexpr Duration kDefaultFurtherBudget = 600_s;
+
+/// The budget counts from now, which is after the fault-free runs.
 real::SearchSettings search_settings(const Request& request, const RealRuns& runs) {
+  const bool has_budget = !request.real.budget.empty();
   return {.experiment_of = [&runs](const scenarios::Scenario& scenario) { return runs.experiment(scenario); },
           .tell = tell_progress,
           .options = runs.options(),
           .began = runs.test_began(),
-          .deadline = runs.test_began() + runs.budget(),
+          .deadline = scenarios::wall_clock() + (has_budget ? runs.budget() : kDefaultBudget),
           .cores = processors(),
           .jobs = request.jobs,
           .shard = request.shard.index,
@@ -40,7 +47,8 @@ real::SearchSettings search_settings(const Request& request, const RealRuns& run
           .longest_error = runs.longest_error(),
           .longest_outage = runs.longest_outage(),
           .outage_budget = runs.outage_budget(),
-          .reserve = request.real.budget.empty() ? std::max(runs.budget() - 600_s, 0_s) : 0_s};
+          .reserve = has_budget ? 0_s : kDefaultBudget - kDefaultFurtherBudget,
+          .quick = request.real.quick};
 }
 
 void name_outlasted_limit(real::FoundFailure& failure) {
@@ -61,15 +69,15 @@ void keep_unconfirmed(const Request& request, const real::Record& record, scenar
 }
 
 Result<real::SearchResult> resume_search(const Request& request, const real::SearchSubject& subject,
-                                         const RealRuns& runs) {
-  real::SearchSettings settings = search_settings(request, runs);
+                                         const RealRuns& runs, real::SearchSettings settings) {
   if (request.real.resume.empty()) return real::search_for_failure(subject, settings);
   Result<real::ProgressFile> progress = real::ProgressFile::read(request.real.resume);
   if (!progress) return tl::unexpected(progress.error());
   io::release_input(request.real.resume);
   const std::string fingerprint =
-      fmt::format("{}/{}/{}/{}", real::fingerprint_of(*runs.experiment(subject.scenario)), build_identity(),
-                  runs.options().kafka.version, request.real.deterministic ? "virtual" : "wall");
+      fmt::format("{}/{}/{}/{}{}", real::fingerprint_of(*runs.experiment(subject.scenario)), build_identity(),
+                  runs.options().kafka.version, request.real.deterministic ? "virtual" : "wall",
+                  request.real.quick ? "/quick" : "");
   settings.earlier = progress->faults_of(fingerprint);
   if (settings.earlier.empty())
     tell_progress(request.real.resume +
@@ -93,7 +101,8 @@ Result<scenarios::SuiteResult> run_search(const Request& request, real::SearchSu
   // A reproducer measures the commit interval again, and its digest must not depend on that.
   if (real::ApplicationSpec* const spec = real::application_of(subject.scenario))
     spec->settle = std::max(spec->settle, 1_s * (runs.learning().run.commit_interval * 4 / 3_s + 1));
-  Result<real::SearchResult> found = resume_search(request, subject, runs);
+  const real::SearchSettings settings = search_settings(request, runs);
+  Result<real::SearchResult> found = resume_search(request, subject, runs, settings);
   runs.keep_brokers(false);
   if (!found) return tl::unexpected(found.error());
   scenarios::SuiteResult suite = std::move(fault_free);
@@ -103,7 +112,7 @@ Result<scenarios::SuiteResult> run_search(const Request& request, real::SearchSu
     number += request.shard.count;
     failure.scenario.text =
         scenarios::write_scenario(failure.scenario, std::filesystem::absolute(failure.scenario.path).parent_path());
-    real::give_exact_seed(failure, search_settings(request, runs));
+    real::give_exact_seed(failure, settings);
     real::accept_known_failures(failure.scenario, real::faults_of_trial(failure.trial), failure.run);
     name_outlasted_limit(failure);
     runs.keep_failure(failure.scenario, failure.run, origin, failure.record ? &*failure.record : nullptr);

@@ -10,6 +10,7 @@
 #include "env/escape.h"
 #include "reports/cause_text.h"
 #include "reports/contract_text.h"
+#include "reports/coverage_table.h"
 #include "reports/ink.h"
 #include "reports/verdict.h"
 #include "reports/words.h"
@@ -27,26 +28,42 @@ using SearchState = SearchedFault::State;
 constexpr size_t kFewFaults = 20;
 constexpr size_t kListedExits = 5;
 
-std::string search_table_text(const scenarios::RealSearch& search, const Ink& ink) {
-  const Details::Table table = search_table(search);
-  size_t width = 0;
-  for (const std::vector<std::string>& row : table.rows) width = std::max(width, row.front().size());
+/// The first column has `width`, so that several tables line up.
+std::string search_table_text(const Details::Table& table, size_t width, const Ink& ink) {
   const auto line = [&](const std::vector<std::string>& cells) {
     std::string text = fmt::format("  {:<{}}", cells.front(), width);
-    for (size_t i = 1; i < cells.size(); ++i) text += fmt::format("  {:>{}}", cells[i], table.columns[i].size());
-    return escape::terminal(text);
+    for (size_t i = 1; i < cells.size(); ++i) text += fmt::format("  {:^{}}", cells[i], table.columns[i].size());
+    return escape::terminal(text.substr(0, text.find_last_not_of(' ') + 1));
   };
   std::string text = ink.faint(line(table.columns)) + "\n";
   for (const std::vector<std::string>& row : table.rows) text += line(row) + "\n";
   return text;
 }
 
-std::string search_text(const scenarios::RealSearch& search, const TerminalOptions& options) {
+std::string coverage_text(const scenarios::RealSearch& search, const TerminalOptions& options) {
   const Ink ink(options.color);
+  CoverageTables coverage = coverage_tables(search);
+  if (coverage.tables.empty()) coverage.tables.push_back(search_table(search));
+  size_t width = 0;
+  for (const Details::Table& table : coverage.tables) {
+    width = std::max(width, table.columns.front().size());
+    for (const std::vector<std::string>& row : table.rows) width = std::max(width, row.front().size());
+  }
+  std::string text;
+  for (const Details::Table& table : coverage.tables) text += "\n" + search_table_text(table, width, ink);
+  if (!coverage.legend.empty()) text += "\n";
+  for (const std::string& line : coverage.legend)
+    text += wrapped(fmt::format("  {}\n", escape::terminal(line)), options.width());
+  return text;
+}
+
+std::string search_text(const scenarios::RealSearch& search, const TerminalOptions& options) {
   const auto prose = [&](const std::string& text, size_t depth) {
     return wrapped(fmt::format("{:{}}{}\n", "", depth, escape::terminal(text)), options.width());
   };
-  std::string text = prose(search_sentence(search), 0) + search_table_text(search, ink);
+  std::string text = prose(search_sentence(search), 0);
+  // After a failure, its cause is the answer.
+  if (!search.found_after || options.verbose) text += coverage_text(search, options);
   for (const SearchedFault& fault : search.faults)
     if (options.verbose || fault.state == SearchState::kFailed ||
         (fault.state == SearchState::kPassed && !fault.reason.empty() && search.faults.size() <= kFewFaults) ||
@@ -105,8 +122,9 @@ std::string search_sentence(const scenarios::RealSearch& search) {
                       counted(tried, "fault"), counted(search.runs, "run"), search.parallel_runs);
   if (search.found_after)
     return text + fmt::format(" A failure was confirmed after {}.", for_people(*search.found_after));
-  return text +
-         (search.standard_time ? fmt::format(" The standard set took {}.", for_people(*search.standard_time)) : "");
+  return text + (search.standard_time ? fmt::format(" The {} set took {}.", search.quick ? "quick" : "standard",
+                                                    for_people(*search.standard_time))
+                                      : "");
 }
 
 Details::Table search_table(const scenarios::RealSearch& search) {

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "reports/contract_text.h"
+#include "reports/coverage_table.h"
 #include "reports/drops.h"
 #include "reports/gate.h"
 #include "reports/objective.h"
@@ -38,6 +39,7 @@ SuiteVerdict verdict_for(int exit_code) {
 }
 
 std::string with_rest(std::string word, const SuiteVerdict& verdict) {
+  if (!verdict.scope.empty()) word += " (" + verdict.scope + ")";
   if (!verdict.but.empty()) word += ", " + verdict.but;
   return word;
 }
@@ -58,6 +60,7 @@ SuiteVerdict verdict_of(const Contents& contents) {
     return {"Worse than before", "bad", codes::kDifferent};
   if (verdict.exit_code != codes::kHeld) return verdict;
   if (contents.comparison != nullptr && is_inconclusive(*contents.comparison)) return verdict_for(codes::kInconclusive);
+  verdict.scope = quick_remark(contents.suite);
   verdict.but = known_failures_remark(contents.suite);
   if (!verdict.but.empty()) return verdict;
   if (const scenarios::RunResult* dropped = most_dropped(contents.suite)) {

@@ -15,6 +15,7 @@ struct SuiteVerdict {
   /// What takes from a good verdict and is no failure: "but 118 of 3,000 records arrived too late for their windows";
   /// "" : nothing.
   std::string but = {};
+  std::string scope = {};  ///< to which a pass is limited: "quick: 25 of 160 faults"; "": none
 
   /// "PASSED", and what takes from it.
   std::string in_capitals() const;

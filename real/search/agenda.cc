@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "scenarios/coverage.h"
 #include "scenarios/unconfirmed.h"
 
 namespace wavetank::real {
@@ -14,21 +15,27 @@ constexpr uint64_t kWeightOfNewOrder = 1000;
 
 }  // namespace
 
-Agenda::Agenda(std::vector<Trial> standard, Profile profile, uint64_t seed)
+Agenda::Agenda(FaultSet set, Profile profile, uint64_t seed)
     : profile_(std::move(profile)),
-      trials_(std::move(standard)),
+      trials_(std::move(set.trials)),
       outcomes_(trials_.size()),
-      standard_(trials_.size()),
+      generated_(trials_.size()),
+      cells_(std::move(set.cells)),
+      whole_(set.whole),
       random_(seed) {}
 
 void Agenda::resume(const std::vector<scenarios::SearchedFault>& earlier) {
   for (const scenarios::SearchedFault& fault : earlier)
     if (fault.state == State::kFailed) failed_earlier_.push_back(fault.description);
-  for (size_t i = 0; i < standard_; ++i)
-    if (const auto known = std::ranges::find(earlier, trials_[i].description, &scenarios::SearchedFault::description);
-        known != earlier.end() && std::ranges::count(failed_earlier_, known->description) == 0)
-      outcomes_[i] = {
-          .state = known->state, .reason = "in an earlier search", .length = planned_length(trials_[i], profile_)};
+  for (size_t i = 0; i < generated_; ++i) {
+    const auto known = std::ranges::find(earlier, trials_[i].description, &scenarios::SearchedFault::description);
+    if (known == earlier.end() || std::ranges::count(failed_earlier_, known->description) != 0) continue;
+    // It may hit this time, and its cell may depend on that.
+    if (known->state == State::kNoEffect && trials_[i].has_traffic) continue;
+    trials_[i].standard = true;
+    outcomes_[i] = {
+        .state = known->state, .reason = "in an earlier search", .length = planned_length(trials_[i], profile_)};
+  }
 }
 
 void Agenda::note(TrialOutcome outcome) {
@@ -44,7 +51,7 @@ void Agenda::conclude(size_t index, State state, std::string reason, std::vector
 
 bool Agenda::is_pointless(size_t index) const {
   size_t missed = 0;
-  for (size_t i = 0; i < standard_ && !trials_[index].step.empty(); ++i) {
+  for (size_t i = 0; i < generated_ && !trials_[index].step.empty(); ++i) {
     if (trials_[i].step != trials_[index].step) continue;
     if (outcomes_[i].state == State::kPassed) return false;
     missed += outcomes_[i].state == State::kNoEffect ? 1 : 0;
@@ -52,17 +59,31 @@ bool Agenda::is_pointless(size_t index) const {
   return missed >= 2;
 }
 
+void Agenda::excuse(size_t index, std::string reason) {
+  conclude(index, State::kNoEffect, std::move(reason));
+  excused_.insert(index);
+}
+
+std::optional<size_t> Agenda::find_substitute(size_t index) {
+  std::optional<size_t> substitute;
+  for (size_t i = 0; i < generated_; ++i) {
+    if (trials_[i].cell != trials_[index].cell || outcomes_[i].state == State::kNoEffect) continue;
+    if (trials_[i].standard || outcomes_[i].state != State::kNotTried) return std::nullopt;
+    if (!substitute) substitute = i;
+  }
+  if (substitute) trials_[*substitute].standard = true;
+  return substitute;
+}
+
 void Agenda::add_combinations(size_t count) {
   std::vector<size_t> parts;
   std::map<uint64_t, size_t> parents;  // by the sum of the weights up to each
   uint64_t sum = 0;
   for (size_t i = 0; i < trials_.size(); ++i) {
-    // Two lost brokers would be an outage of Kafka, and a long fault would leave time for few others.
+    // Two lost brokers would be an outage of the cluster, and a long fault would leave time for few others.
     const Trial& trial = trials_[i];
     if (outcomes_[i].state != State::kPassed || trial.fresh || trial.faults.size() > kMostFaultsOfParent ||
-        trial.shape.brokers > trials_.front().shape.brokers || trial.faults.front().permanent ||
-        trial.faults.front().kind == "rolling_deploy" ||
-        outcomes_[i].length > profile_.absence() + kLongestCombinedFault)
+        trial.shape.own_brokers || trial.idle || outcomes_[i].length > profile_.absence() + kLongestCombinedFault)
       continue;
     if (trial.standard) parts.push_back(i);
     for (const uint64_t order : outcomes_[i].orders) sum += kWeightOfNewOrder / orders_.at(order);
@@ -76,20 +97,51 @@ void Agenda::add_combinations(size_t count) {
   }
 }
 
-size_t Agenda::standard_tried() const {
-  return standard_ - std::ranges::count(std::span(outcomes_).first(standard_), State::kNotTried, &TrialOutcome::state);
+size_t Agenda::standard_count() const {
+  return static_cast<size_t>(std::ranges::count(trials_, true, &Trial::standard));
 }
 
-size_t Agenda::combinations_tried() const {
+size_t Agenda::standard_tried() const {
+  size_t tried = 0;
+  for (size_t i = 0; i < generated_; ++i)
+    tried += trials_[i].standard && outcomes_[i].state != State::kNotTried ? 1 : 0;
+  return tried;
+}
+
+size_t Agenda::further_tried() const {
   return outcomes_.size() - standard_tried() - std::ranges::count(outcomes_, State::kNotTried, &TrialOutcome::state);
 }
 
+std::vector<scenarios::CoverageCell> Agenda::cells_so_far() const {
+  std::vector<scenarios::CoverageCell> cells = cells_;
+  for (scenarios::CoverageCell& cell : cells) {
+    bool listed = false;
+    bool possible = false;
+    std::string excuse;
+    for (size_t i = 0; i < generated_; ++i) {
+      if (trials_[i].cell != CellName::of(cell)) continue;
+      listed |= trials_[i].standard || outcomes_[i].state != State::kNotTried;
+      possible |= !excused_.contains(i);
+      if (excused_.contains(i)) excuse = outcomes_[i].reason;
+    }
+    if (!excuse.empty() && !possible) {
+      cell.omission = excuse;
+      cell.must_hit = false;
+    } else if (!listed && cell.omission.empty()) {
+      cell.omission = scenarios::kBeyondTheSet;
+    }
+  }
+  return cells;
+}
+
 scenarios::RealSearch Agenda::summary() const {
-  scenarios::RealSearch search{.orders = orders_.size()};
-  for (size_t i = 0; i < trials_.size(); ++i)
-    if (const TrialOutcome& outcome = outcomes_[i]; i < standard_ || outcome.state != State::kNotTried)
-      search.faults.push_back({trials_[i].group, trials_[i].description, outcome.state, i < standard_, outcome.reason,
-                               outcome.exits, outcome.known});
+  scenarios::RealSearch search{.orders = orders_.size(), .cells = cells_so_far(), .whole_set = whole_};
+  for (size_t i = 0; i < trials_.size(); ++i) {
+    const Trial& trial = trials_[i];
+    if (const TrialOutcome& outcome = outcomes_[i]; trial.standard || outcome.state != State::kNotTried)
+      search.faults.push_back({trial.group, trial.description, outcome.state, trial.standard, outcome.reason,
+                               outcome.exits, outcome.known, trial.cell.target, trial.cell.kind});
+  }
   for (const std::string& description : failed_earlier_) {
     auto fault = std::ranges::find(search.faults, description, &scenarios::SearchedFault::description);
     if (fault == search.faults.end())

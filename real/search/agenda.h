@@ -2,9 +2,11 @@
 #pragma once
 
 #include <map>
+#include <optional>
+#include <set>
 #include <vector>
 
-#include "real/search/standard_set.h"
+#include "real/search/generator.h"
 
 namespace wavetank::real {
 
@@ -12,7 +14,7 @@ class Agenda {
  public:
   using State = scenarios::SearchedFault::State;
 
-  Agenda(std::vector<Trial> standard, Profile profile, uint64_t seed);
+  Agenda(FaultSet set, Profile profile, uint64_t seed);
 
   const std::vector<Trial>& trials() const { return trials_; }
   Trial& trial(size_t index) { return trials_[index]; }
@@ -24,20 +26,32 @@ class Agenda {
   void conclude(size_t index, State state, std::string reason, std::vector<scenarios::KnownFailure> known = {});
   /// Whether two restarts have not provoked the step of this trial, and none has.
   bool is_pointless(size_t index) const;
+  /// Concludes that the application cannot take the trial at all, so that its cell need not be hit.
+  void excuse(size_t index, std::string reason);
+  /// If no trial of this one's cell has had an effect and none is open, another of that cell becomes standard.
+  std::optional<size_t> find_substitute(size_t index);
   /// Trials that have shown rare orders of requests are the most likely to be combined with another.
   void add_combinations(size_t count);
 
-  size_t standard_count() const { return standard_; }
+  /// The trials that are no combinations come first, and have indices below this.
+  size_t generated_count() const { return generated_; }
+  size_t standard_count() const;
   size_t standard_tried() const;
-  size_t combinations_tried() const;
-  /// With each standard trial, each combination that was tried, and the faults that cannot be injected.
+  /// Combinations, and generated trials that are not standard.
+  size_t further_tried() const;
+  /// With each standard trial, each further one that was tried, and the faults that cannot be injected.
   scenarios::RealSearch summary() const;
 
  private:
+  std::vector<scenarios::CoverageCell> cells_so_far() const;
+
   Profile profile_;
   std::vector<Trial> trials_;
   std::vector<TrialOutcome> outcomes_;
-  size_t standard_;
+  size_t generated_;
+  std::vector<scenarios::CoverageCell> cells_;
+  size_t whole_;
+  std::set<size_t> excused_;
   std::map<uint64_t, uint32_t> orders_;  // in how many trials each was seen
   Random random_;
   std::vector<std::string> failed_earlier_;  // descriptions

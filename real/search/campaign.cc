@@ -32,8 +32,6 @@ constexpr Duration kShortestTail = 500_ms;
 constexpr Duration kLongestCampaign = 300_s;
 constexpr Duration kLongestVirtualCampaign = 1200_s;
 constexpr double kLastShareOfInput = 0.8;
-/// Trials up to this rank find most, so no long one goes before them.
-constexpr int kLastUrgentRank = 1;
 constexpr Duration kLongWait = 20_s;
 constexpr Duration kReplayRepeatsFor = 25_s;
 constexpr size_t kMostReplayRepeats = 4;
@@ -196,7 +194,8 @@ class Campaign {
         if (!trials_[i].fresh && !trials_[i].alone && trials_[i].shape == shape && !board.is_claimed(i))
           open.push_back(i);
       if (open.empty()) break;
-      const bool in_order = !board.is_overloaded() || trials_[open.front()].rank <= kLastUrgentRank;
+      // The trials of the first ranks find most, so no long one goes before them.
+      const bool in_order = !board.is_overloaded() || trials_[open.front()].rank <= kLikely;
       for (const size_t i : open)
         if ((in_order || waiting_time(trials_[i]) >= kLongWait) && board.claim(i)) return i;
     }
@@ -220,7 +219,7 @@ class Campaign {
                                      ? std::pair(profile_.high_rate() / profile_.usual_rate(), fast_until)
                                  : site_.now() < full_until ? std::pair(1.0, full_until)
                                                             : std::pair(kTrickle, Time::never());
-    input_.set_speed(made_.speed * factor);
+    input_.set_speed(is_idle_ ? 0 : made_.speed * factor);
     site_.step(std::min(deadline, until));
   }
 
@@ -257,6 +256,10 @@ class Campaign {
       return site_.setup.requests.empty() || input_.is_exhausted() ||
              (input_.requests().idle() && record().last_failed_request() == nullptr);
     };
+    // A worker may need input to show that it is back.
+    const Time idle_until = healed + profile_.startup + kFullFlow;
+    while (is_idle_ && !are_workers_back(healed) && site_.now() < idle_until) flow(trial, began, idle_until);
+    is_idle_ = false;
     while (!(are_workers_back(healed) && takes_requests()) && site_.now() < healed + patience())
       flow(trial, began, healed + patience());
     const Time back = site_.now();
@@ -278,6 +281,7 @@ class Campaign {
     site_.annotate(kNoNode, "next: " + trial.description);
     shortcuts_.take_saved();
     real_waiting_ = trial.real_waiting || replaying_;
+    is_idle_ = trial.idle;
     const Random random = Random(token_).child(outcome.trial);
     const faults::FaultPlan plan =
         faults::expand({shifted(trial.faults, began - Time{})}, site_.setup.roster, 0_s, random);
@@ -371,7 +375,8 @@ class Campaign {
   faults::Injector* injector_ = nullptr;    // of the latest trial
   size_t first_entry_ = 0;                  // of its faults in the record's ledger
   bool real_waiting_ = false;
-  Time judged_result_;  // the latest result that a verdict has covered
+  bool is_idle_ = false;  // no input flows
+  Time judged_result_;    // the latest result that a verdict has covered
 };
 
 /// A campaign restarts the application often, and a JVM spends much of its start on optimising and verifying its code.
@@ -396,7 +401,7 @@ Result<Bytes> in_campaign(const SearchContext& context, ClusterShape shape, uint
                          .roster = setup.roster,
                          .kafka = options.kafka,
                          .seed = seed,
-                         .plain_broker = setup.kafka.combined ? setup.kafka.properties : "",
+                         .plain_broker = setup.kafka.combined && !shape.own_brokers ? setup.kafka.properties : "",
                          .disk_faults = std::ranges::any_of(context.agenda.trials(), has_disk_faults, &Trial::faults)};
   const Result<Bytes> done = options.platform(order, [&](const World& world) {
     Campaign campaign(context, made, *experiment, world);

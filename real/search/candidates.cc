@@ -9,7 +9,6 @@
 #include "real/cause/known_patterns.h"
 #include "real/judge/judge.h"
 #include "real/search/campaign.h"
-#include "real/search/flink_set.h"
 #include "scenarios/unconfirmed.h"
 
 namespace wavetank::real {
@@ -18,9 +17,9 @@ namespace {
 constexpr uint32_t kMostRunsOfCandidate = 7;
 constexpr Duration kLongestAttempt = 3600_s;
 
-/// A long outage and a Flink job have a minimal plan and costly runs, so further runs would only take time.
+/// A long outage has a minimal plan, so further runs would only take time, as would any that are costly.
 bool is_worth_repeating(const SearchSubject& subject, const Trial& trial) {
-  return trial.outage == 0_s && !is_flink_job(subject);
+  return trial.outage == 0_s && !subject.costly;
 }
 
 }  // namespace

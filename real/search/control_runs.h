@@ -5,8 +5,9 @@
 
 namespace wavetank::real {
 
-/// If a fault has lost or changed results of a Flink job, runs the job again with a burst of input and no fault. An
-/// application has had such a run among its fault-free ones.
+bool passes_without_faults(const scenarios::Scenario& scenario, const SearchSettings& settings, uint64_t seed);
+
+/// Those of the adapters. An engine whose fault-free runs had no burst of input gets one, for example.
 void control_processing_time(const scenarios::Scenario& scenario, const SearchSettings& settings, RealOutcome& run);
 
 /// The input of a long outage is far slower than that of the reference, which alone can change windows or let state

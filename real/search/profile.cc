@@ -1,15 +1,13 @@
-// Timeouts are read from the requests, and periods are measured.
+// Nodes, links and periods are read from the record. The adapters add the steps and timeouts of their protocols.
 #include "real/search/profile.h"
 
 #include <cmath>
-#include <cstdlib>
 #include <set>
 
-#include "real/kafka/steps.h"
 #include "real/measurement.h"
-#include "real/progress/obstacles.h"
-#include "real/proxy/protocol.h"
 #include "real/record/flow.h"
+#include "real/search/adapter.h"
+#include "real/search/service_steps.h"
 
 namespace wavetank::real {
 namespace {
@@ -17,8 +15,6 @@ namespace {
 constexpr uint32_t kMostStepsPerRecord = 8;
 /// BEGIN, SELECT, UPDATE and COMMIT.
 constexpr uint32_t kStepsOfPolling = 4;
-/// By default, a coordinator looks for overdue transactions this often. Until then, they can still commit.
-constexpr Duration kOverdueTransactionCheck = 10_s;
 
 double seconds_of(Duration time) { return static_cast<double>(time.ns) / 1e9; }
 
@@ -27,42 +23,6 @@ size_t flowing_inputs(const Record& record) {
   return static_cast<size_t>(std::ranges::count_if(record.input, [&](const InputEntry& each) {
     return std::ranges::count(record.header.preloaded, each.topic) == 0;
   }));
-}
-
-bool is_periodic(std::string_view api) {
-  constexpr std::string_view kOfTheStart[] = {"JoinGroup",       "SyncGroup",   "OffsetFetch",
-                                              "InitProducerId",  "ListOffsets", "Metadata",
-                                              "FindCoordinator", "LeaveGroup",  "OffsetForLeaderEpoch"};
-  return std::ranges::count(kOfTheStart, api) == 0;
-}
-
-void add_step(const Record& record, std::string_view api, const std::string& peer, Profile& profile) {
-  const std::vector<RecordedNode>& nodes = record.header.nodes;
-  const Time end = record.ending.input_ended > Time{} ? record.ending.input_ended : record.ending.ended;
-  const Exchange* example = nullptr;
-  std::set<NodeId> senders;
-  int64_t count = 0;
-  int64_t lagging = 0;  // requests for records that the application reached only after the input
-  for (const Exchange& each : record.exchanges) {
-    if (each.reply || each.api != api || !nodes[each.client].is_program() ||
-        (api == kServiceApi && nodes[each.server].role != peer))
-      continue;
-    if (example == nullptr || !each.transaction.empty()) example = &each;
-    if (each.at > end && each.at <= record.ending.caught_up) ++lagging;
-    if (each.at < Time{} || each.at > end) continue;
-    ++count;
-    senders.insert(each.client);
-  }
-  if (example == nullptr) return;
-  Profile::Step& step = profile.steps.emplace_back(Profile::Step{std::string(api), peer, *example});
-  step.sender = nodes[example->client].role;
-  // A commit that comes only after a short input is a steady step all the same.
-  if (is_periodic(api))
-    step.period =
-        count > 0 ? (end - Time{}) * std::ssize(senders) / count : std::max(example->at - Time{}, end - Time{});
-  const auto inputs = std::max<int64_t>(static_cast<int64_t>(flowing_inputs(record)), 1);
-  step.per_record =
-      static_cast<uint32_t>(std::clamp<int64_t>((count + lagging + inputs / 2) / inputs, 1, kMostStepsPerRecord));
 }
 
 double capacity_in(const Record& burst) {
@@ -76,61 +36,108 @@ double capacity_in(const Record& burst) {
   return last == sent ? 0 : static_cast<double>(flowing) / 2 / seconds_of(last - sent);
 }
 
+/// Nothing for Wavetank's own clients, for Kafka's controller and for the set-up command, which get no faults.
+std::optional<Profile::Role::Kind> kind_of_role(const RecordedNode& node) {
+  using enum Profile::Role::Kind;
+  if (node.is_program()) return kProgram;
+  if (node.role == "broker") return kBroker;
+  if (node.role == "coordinator") return kCoordinator;
+  if (node.role == "controller" || node.role == "client" || node.role == "console" || node.role == "setup")
+    return std::nullopt;
+  return kService;
+}
+
+void add_roles(const Record& record, Profile& profile) {
+  for (const RecordedNode& node : record.header.nodes) {
+    const std::optional<Profile::Role::Kind> kind = kind_of_role(node);
+    if (Profile::Role* const known = profile.role(node.role))
+      ++known->count;
+    else if (kind)
+      profile.roles.push_back({node.role, *kind});
+  }
+  for (const DiskEvent& event : record.disks) {
+    Profile::Role* const role = profile.role(record.header.nodes[event.node].role);
+    if (role == nullptr) continue;
+    role->writes |= event.kind == DiskEvent::Kind::kWrites;
+    role->syncs |= event.kind == DiskEvent::Kind::kSyncs;
+    if (event.kind == DiskEvent::Kind::kWritesOutside) role->outside = event.file;
+  }
+}
+
 Profile joint_profile(const Record& fault_free, const Record& burst, Duration failure_timeout) {
   const std::vector<RecordedNode>& nodes = fault_free.header.nodes;
-  const Activity activity = Activity::replay(fault_free);
   Profile profile{.workers = static_cast<uint32_t>(std::ranges::count(nodes, "worker", &RecordedNode::role)),
                   .brokers = static_cast<uint32_t>(std::ranges::count(nodes, "broker", &RecordedNode::role)),
                   .rate = static_cast<double>(flowing_inputs(fault_free)) /
                           seconds_of(std::max(fault_free.ending.input_ended - Time{}, 1_s)),
                   .capacity = capacity_in(burst),
                   .startup = worker_startup(fault_free).value_or(2_s)};
-  for (const ProtocolStep& step : native_steps())
-    if (step.api != kServiceApi) add_step(fault_free, step.api, "brokers", profile);
-  for (const RecordedNode& node : nodes)
-    if (std::ranges::count(profile.steps, node.role, &Profile::Step::peer) == 0)
-      add_step(fault_free, kServiceApi, node.role, profile);
-  for (const auto& [name, group] : activity.groups()) {
-    profile.in_group |= !group.ever_assigned.empty();
-    profile.session = std::max(profile.session, group.session_timeout);
-  }
+  for (const FaultAdapter* adapter : fault_adapters()) adapter->read_steps(fault_free, profile);
+  for (Profile::Step& step : steps_of_services(fault_free, &RecordedNode::is_program))
+    profile.steps.push_back(std::move(step));
   if (profile.session == 0_s) profile.session = failure_timeout;
-  for (const TopicPartition& written : activity.written()) profile.restores |= names_changelog(written.topic);
-  for (const Exchange& each : fault_free.exchanges) {
-    if (each.api == "InitProducerId" && !each.transaction.empty())
-      profile.transaction_timeout =
-          std::max(profile.transaction_timeout, each.milliseconds("TransactionTimeoutMs") + kOverdueTransactionCheck);
-    if (each.api == "StreamsGroupHeartbeat") profile.unsupported_group = "Streams group";
-    if (each.api == "ShareGroupHeartbeat") profile.unsupported_group = "share group";
-    if (each.api.ends_with("OffsetCommit") && each.at > Time{} && profile.first_commit == 0_s)
-      profile.first_commit = each.at - Time{};
-  }
   return profile;
 }
 
-std::vector<Profile::Disk> disks_in(const Record& record) {
-  std::vector<Profile::Disk> disks;
-  for (const DiskEvent& event : record.disks) {
-    const RecordedNode& node = record.header.nodes[event.node];
-    if (node.role == "broker" || node.role == "controller" || node.role == "coordinator") continue;
-    auto disk = std::ranges::find(disks, node.role, &Profile::Disk::role);
-    if (disk == disks.end()) disk = disks.insert(disk, Profile::Disk{node.role, node.is_program()});
-    disk->writes |= event.kind == DiskEvent::Kind::kWrites;
-    disk->syncs |= event.kind == DiskEvent::Kind::kSyncs;
-    if (event.kind == DiskEvent::Kind::kWritesOutside) disk->outside = event.file;
+void add_programs(const Record& fault_free, const Record& burst, Duration failure_timeout, Profile& whole) {
+  for (const auto& [name, links] : flow_of(fault_free).programs) {
+    Profile& own = whole.programs.emplace_back(joint_profile(narrowed_to(fault_free, {name}), burst, failure_timeout));
+    own.program = name;
+    own.workers = whole.role(name)->count;
+    // A program that polls a store handles many records in one round.
+    for (Profile::Step& step : own.steps)
+      if (step.kind == Profile::Step::Kind::kRequest && step.is_steady() && links.reads.empty())
+        step.per_record = std::max(step.per_record, kStepsOfPolling);
+    whole.workers = 1;
+    whole.startup = std::max(whole.startup, own.startup);
+    whole.first_commit = std::max(whole.first_commit, own.first_commit);
   }
-  return disks;
+}
+
+/// A service is no code under test, so only those of its steps count that carry input.
+void add_sending_services(const Record& fault_free, Profile& whole) {
+  for (const Profile::Role& role : whole.roles) {
+    if (role.kind != Profile::Role::Kind::kService) continue;
+    std::vector<Profile::Step> steps =
+        steps_of_services(fault_free, [&](const RecordedNode& node) { return node.role == role.name; });
+    std::erase_if(steps, [](const Profile::Step& step) { return step.kind == Profile::Step::Kind::kRequest; });
+    if (steps.empty()) continue;
+    whole.services.push_back({.steps = std::move(steps),
+                              .workers = role.count,
+                              .session = whole.session,
+                              .startup = whole.startup,
+                              .program = role.name});
+  }
 }
 
 }  // namespace
 
-const Profile::Step* Profile::step(std::string_view api) const {
-  const auto found = std::ranges::find(steps, api, &Step::api);
+const Profile::Step* Profile::step(std::string_view name) const {
+  const auto found = std::ranges::find(steps, name, &Step::name);
+  return found == steps.end() ? nullptr : &*found;
+}
+
+const Profile::Step* Profile::parsed(Step::Kind kind) const {
+  const auto found = std::ranges::find_if(steps, [&](const Step& each) { return each.parsed && each.kind == kind; });
   return found == steps.end() ? nullptr : &*found;
 }
 
 const Profile::Step* Profile::commit() const {
-  return step("EndTxn") != nullptr ? step("EndTxn") : step("OffsetCommit");
+  const auto found = std::ranges::find_if(steps, &Step::completes);
+  return found == steps.end() ? nullptr : &*found;
+}
+
+Profile::Role* Profile::role(std::string_view name) {
+  const auto found = std::ranges::find(roles, name, &Role::name);
+  return found == roles.end() ? nullptr : &*found;
+}
+
+std::vector<const Profile*> Profile::each_program() const {
+  if (programs.empty()) return {this};
+  std::vector<const Profile*> all;
+  all.reserve(programs.size());
+  for (const Profile& each : programs) all.push_back(&each);
+  return all;
 }
 
 Duration Profile::commit_period() const {
@@ -142,7 +149,7 @@ Duration Profile::commit_period() const {
 Duration Profile::absence() const {
   Duration heartbeat;
   for (const Step& each : steps)
-    if (each.api.ends_with("Heartbeat")) heartbeat = each.period;
+    if (each.kind == Step::Kind::kMembership && each.is_steady()) heartbeat = each.period;
   return 1_s * ((session + heartbeat + std::min(commit_period(), 5_s)) / 1_s + 2);
 }
 
@@ -153,19 +160,31 @@ double Profile::high_rate() const {
 
 Profile profile_of(const Record& fault_free, const Record& burst, Duration failure_timeout) {
   Profile whole = joint_profile(fault_free, burst, failure_timeout);
-  whole.disks = disks_in(fault_free);
-  for (const auto& [name, links] : flow_of(fault_free).programs) {
-    Profile& own = whole.programs.emplace_back(joint_profile(narrowed_to(fault_free, {name}), burst, failure_timeout));
-    own.program = name;
-    own.workers = static_cast<uint32_t>(std::ranges::count(fault_free.header.nodes, name, &RecordedNode::role));
-    // A program that polls a store handles many records in one round.
-    for (Profile::Step& step : own.steps)
-      if (step.is_service() && links.reads.empty()) step.per_record = std::max(step.per_record, kStepsOfPolling);
-    whole.workers = 1;
-    whole.startup = std::max(whole.startup, own.startup);
-    whole.first_commit = std::max(whole.first_commit, own.first_commit);
-  }
+  add_roles(fault_free, whole);
+  add_programs(fault_free, burst, failure_timeout, whole);
+  add_sending_services(fault_free, whole);
   return whole;
 }
+
+void measure_step(const Record& record, const std::vector<const Exchange*>& messages, Profile::Step& step) {
+  const Time end = record.ending.input_ended > Time{} ? record.ending.input_ended : record.ending.ended;
+  std::set<NodeId> clients;
+  int64_t count = 0;
+  int64_t lagging = 0;  // messages for records that the application reached only after the input
+  for (const Exchange* each : messages) {
+    if (each->at > end && each->at <= record.ending.caught_up) ++lagging;
+    if (each->at < Time{} || each->at > end) continue;
+    ++count;
+    clients.insert(each->client);
+  }
+  // A commit that comes only after a short input is a steady step all the same.
+  step.period =
+      count > 0 ? (end - Time{}) * std::ssize(clients) / count : std::max(messages.front()->at - Time{}, end - Time{});
+  const auto inputs = std::max<int64_t>(static_cast<int64_t>(flowing_inputs(record)), 1);
+  step.per_record =
+      static_cast<uint32_t>(std::clamp<int64_t>((count + lagging + inputs / 2) / inputs, 1, kMostStepsPerRecord));
+}
+
+std::string selector_of(const std::string& role) { return role == "worker" || role == "broker" ? role + "s" : role; }
 
 }  // namespace wavetank::real

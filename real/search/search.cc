@@ -10,16 +10,15 @@
 #include <map>
 
 #include "env/counted.h"
-#include "real/application/spec.h"
 #include "real/host/load.h"
 #include "real/judge/judge.h"
 #include "real/search/campaign.h"
 #include "real/search/candidates.h"
 #include "real/search/control_runs.h"
-#include "real/search/flink_set.h"
 #include "real/search/limits.h"
 #include "real/search/outages.h"
 #include "real/search/trial_verdict.h"
+#include "scenarios/coverage.h"
 #include "scenarios/suite/pool.h"
 
 namespace wavetank::real {
@@ -44,34 +43,20 @@ constexpr uint32_t kTriesOfMoment = 3;
 uint32_t most_runs(const SearchSubject& subject, const SearchSettings& settings) {
   if (!settings.options.isolated) return 1;
   if (settings.jobs != 0) return settings.jobs;
-  // A run in virtual time never waits, and a Flink cluster needs a core to keep its timeouts.
-  return std::min(settings.cores * (settings.options.deterministic || is_flink_job(subject) ? 1 : kRunsPerCore),
-                  kMostRuns);
+  // A run in virtual time never waits, and a costly one needs a core to keep its timeouts.
+  return std::min(settings.cores * (settings.options.deterministic || subject.costly ? 1 : kRunsPerCore), kMostRuns);
 }
 
-SearchScope scope_of_search(const SearchSubject& subject, const SearchSettings& settings) {
-  SearchScope scope{{subject.profile.workers, std::min(subject.profile.brokers, 1U)},
-                    settings.options.isolated,
-                    {},
-                    settings.longest_error};
-  if (const ApplicationSpec* const application = application_of(subject.scenario))
-    for (const ServiceSpec& service : application->services)
-      if (service.command.empty()) scope.built_in_services.push_back(service.name);
-  return scope;
-}
-
-std::vector<Trial> standard_set_of(const SearchSubject& subject, const SearchSettings& settings) {
-  if (!is_flink_job(subject)) return standard_trials(subject.profile, scope_of_search(subject, settings));
-  const bool with_outages = settings.options.deterministic && settings.shards == 1;
-  return flink_trials(subject, outage_trials(subject, with_outages ? settings.longest_outage : 0_s));
-}
-
-std::vector<Trial> trials_of_shard(std::vector<Trial> all, const SearchSettings& settings) {
-  std::vector<Trial> own;
-  size_t number = 0;
-  for (Trial& trial : all)
-    if (number++ % settings.shards == settings.shard - 1) own.push_back(std::move(trial));
-  return own;
+FaultSet faults_of_search(const SearchSubject& subject, const SearchSettings& settings) {
+  const RealOptions& options = settings.options;
+  const SearchScope scope{
+      .usual = {subject.profile.workers, std::min(subject.profile.brokers, 1U)},
+      .isolated = options.isolated,
+      .virtual_time = options.deterministic,
+      .longest_error = settings.longest_error,
+      .longest_outage = options.deterministic && settings.shards == 1 ? settings.longest_outage : 0_s};
+  return shard_of(generate_faults(subject, scope, settings.quick ? SearchDepth::kQuick : SearchDepth::kStandard),
+                  settings.shard, settings.shards);
 }
 
 class Search {
@@ -118,8 +103,9 @@ class Search {
 
   void resume() {
     agenda_.resume(settings_.earlier);
-    for (size_t index = 0; index < agenda_.standard_count(); ++index)
-      if (agenda_.outcome(index).state != State::kNotTried) board_.claim(index);
+    // The search itself holds the trials that are not standard, until it wants them tried.
+    for (size_t index = 0; index < agenda_.generated_count(); ++index)
+      if (agenda_.outcome(index).state != State::kNotTried || !agenda_.trials()[index].standard) board_.claim(index);
     if (agenda_.standard_tried() == 0) return;
     settings_.tell(result_.summary.limits.emplace_back(
         fmt::format("{} faults are taken from earlier searches, which assumes that the application has not changed.",
@@ -131,8 +117,8 @@ class Search {
     if (timed_trials_ == 0 || result_.summary.standard_time) return {};
     Duration sum;
     Duration longest;
-    for (size_t index = 0; index < agenda_.standard_count(); ++index) {
-      if (agenda_.outcome(index).state != State::kNotTried) continue;
+    for (size_t index = 0; index < agenda_.generated_count(); ++index) {
+      if (agenda_.outcome(index).state != State::kNotTried || !agenda_.trials()[index].standard) continue;
       const Duration own = (waiting_of(index) + overhead_ / timed_trials_) / (board_.is_claimed(index) ? 2 : 1);
       sum += own;
       longest = std::max(longest, own);
@@ -152,8 +138,8 @@ class Search {
   void tell_progress() {
     if (!result_.summary.standard_time && agenda_.standard_tried() == agenda_.standard_count()) {
       result_.summary.standard_time = context_.elapsed();
-      if (!is_over() && options_.combinations)
-        context_.tell("The standard set is complete. Combinations get the rest of the budget.");
+      if (!is_over() && options_.combinations && scenarios::wall_clock() + kShortestRun < deadline())
+        context_.tell("The standard set is complete. Further faults get the rest of the budget.");
     }
     if (!has_time() && candidates_.has_begun() && !std::exchange(told_overtime_, true))
       context_.tell("The budget has ended. Waiting for the runs that repeat a candidate.");
@@ -162,10 +148,11 @@ class Search {
     if (tries_outages())
       return context_.tell(
           fmt::format("{} of {} long outages tried", agenda_.standard_tried(), agenda_.standard_count()));
-    context_.tell(fmt::format(
-        "{} of {} standard faults{} tried; {} at once{}", agenda_.standard_tried(), agenda_.standard_count(),
-        agenda_.combinations_tried() > 0 ? fmt::format(" and {} combinations", agenda_.combinations_tried()) : "",
-        quantity(runs_.size(), "run"), estimate()));
+    context_.tell(
+        fmt::format("{} of {} {} faults{} tried; {} at once{}", agenda_.standard_tried(), agenda_.standard_count(),
+                    settings_.quick ? "quick" : "standard",
+                    agenda_.further_tried() > 0 ? fmt::format(" and {} further ones", agenda_.further_tried()) : "",
+                    quantity(runs_.size(), "run"), estimate()));
   }
 
   void measure_load() {
@@ -197,29 +184,38 @@ class Search {
       const auto takers = std::ranges::count_if(runs_, could_take);
       if (trials[index].fresh || trials[index].alone || takers == 0) return index;
       // A replicated cluster costs four servers, so only a trial that would hold up the others gets a further one.
-      const bool costly = subject_.divisible && trials[index].shape.brokers > trials.front().shape.brokers;
-      if (!first && (!costly || takers < settings_.cores / 2 || waiting_time(trials[index]) > 0_s)) first = index;
+      const bool replicated = subject_.divisible && trials[index].shape.brokers > usual_brokers_;
+      if (!first && (!replicated || takers < settings_.cores / 2 || waiting_time(trials[index]) > 0_s)) first = index;
     }
     return first;
   }
 
+  /// A costly application gets the rest of its generated trials, and any other gets combinations.
+  void add_further_trials() {
+    const size_t wanted = kCombinationsPerRun * options_.parallel_runs;
+    if (!subject_.costly && agenda_.trials().size() + wanted <= TrialBoard::kMostTrials)
+      return agenda_.add_combinations(wanted);
+    if (std::exchange(released_further_, true)) return;
+    for (size_t index = 0; index < agenda_.generated_count(); ++index)
+      if (agenda_.outcome(index).state == State::kNotTried && !agenda_.trials()[index].standard)
+        board_.give_back(index);
+  }
+
   void start_run() {
     if (!has_room()) return;
-    const size_t wanted = kCombinationsPerRun * options_.parallel_runs;
-    if (options_.combinations && agenda_.standard_tried() == agenda_.standard_count() && !next_trial() &&
-        agenda_.trials().size() + wanted <= TrialBoard::kMostTrials)
-      agenda_.add_combinations(wanted);
+    if (options_.combinations && agenda_.standard_tried() == agenda_.standard_count() && !next_trial())
+      add_further_trials();
     const std::optional<size_t> index = next_trial();
     exhausted_ = !index && runs_.empty() && candidates_.empty();
     if (!index || !board_.claim(*index)) return;
+    const bool in_campaign = subject_.divisible && !agenda_.trials()[*index].alone;
+    if (agenda_.trials()[*index].idle && !in_campaign) return agenda_.excuse(*index, kNeedsPauses);
     const uint64_t token = next_token_++;
     runs_[token] = {*index, agenda_.trials()[*index].shape};
     ++result_.summary.runs;
     result_.summary.parallel_runs = std::max(result_.summary.parallel_runs, static_cast<uint32_t>(runs_.size()));
     searching_.start(token, [&] {
-      return Bytes::copy_of(subject_.divisible && !agenda_.trials()[*index].alone
-                                ? run_campaign(context_, token, *index)
-                                : single_run(token, *index));
+      return Bytes::copy_of(in_campaign ? run_campaign(context_, token, *index) : single_run(token, *index));
     });
   }
 
@@ -242,8 +238,8 @@ class Search {
       // A busy machine can cause a stall or an exit, but not in virtual time, which a long outage always has.
       const auto is_damage = [](const std::string& check) { return check != "convergence" && check != "exits"; };
       outcome.proven = std::ranges::any_of(scenarios::violated_by(run.result), is_damage) || trial.outage > 0_s ||
-                       (is_flink_job(subject_) && options_.deterministic);
-    } else if (const auto missed = is_flink_job(subject_) ? missed_moment(*run.record) : std::nullopt;
+                       (subject_.costly && options_.deterministic);
+    } else if (const auto missed = trial.missed_moment != nullptr ? trial.missed_moment(*run.record) : std::nullopt;
                missed && outcome.state != State::kDoubtful && outcome.state != State::kKnown) {
       if (missed->by_luck && tries + 1 < kTriesOfMoment) {
         context_.tell(fmt::format("Again with another seed: {} ({}).", trial.description, missed->reason));
@@ -281,7 +277,13 @@ class Search {
           fmt::format("Known failure: {} ({}).", agenda_.trials()[index].description, outcome.known.at(0).name));
     agenda_.note(std::move(outcome));
     if (state == State::kFailed) candidates_.add(index);
-    for (size_t other = 0; state == State::kNoEffect && other < agenda_.standard_count(); ++other)
+    if (state == State::kNoEffect) take_no_effect(index);
+  }
+
+  void take_no_effect(size_t index) {
+    if (const std::optional<size_t> substitute = agenda_.find_substitute(index); substitute && !released_further_)
+      board_.give_back(*substitute);
+    for (size_t other = 0; other < agenda_.generated_count(); ++other)
       if (!board_.is_claimed(other) && agenda_.is_pointless(other) && board_.claim(other))
         agenda_.conclude(other, State::kNoEffect,
                          fmt::format("a restart does not lead to a {}", agenda_.trials()[other].step));
@@ -305,19 +307,25 @@ class Search {
       return result_.summary.limits.push_back(
           fmt::format("Each fault needed a run of its own, because with a pause in the input, {}.", trouble));
     // An application may be meant to run only once, as with a fixed transactional id.
-    const bool single = !reduced && !is_flink_job(subject_) && shape.workers > profile.workers;
+    const bool single = !reduced && subject_.set_workers == nullptr && shape.workers > profile.workers;
     if (single && !tries_outages())
       result_.summary.limits.push_back(
           fmt::format("No worker was paused and no partition was moved, because with a second worker, {}.", trouble));
+    const std::string reason =
+        fmt::format("with {} workers{}, and no fault: {}", shape.workers,
+                    shape.brokers == 0 ? "" : fmt::format(" and {} brokers", shape.brokers), trouble);
     for (size_t index = 0; index < agenda_.trials().size(); ++index) {
       if (agenda_.trials()[index].shape != shape) continue;
+      const bool held = !agenda_.trials()[index].standard && agenda_.outcome(index).state == State::kNotTried;
       if (reduced)
         agenda_.trial(index).shape.brokers = profile.brokers;
+      else if (single && (board_.claim(index) || held))
+        agenda_.excuse(index, reason);
       else if (board_.claim(index))
-        agenda_.conclude(index, single ? State::kNoEffect : State::kDoubtful,
-                         fmt::format("with {} workers{}, and no fault: {}", shape.workers,
-                                     shape.brokers == 0 ? "" : fmt::format(" and {} brokers", shape.brokers), trouble));
+        agenda_.conclude(index, State::kDoubtful, reason);
     }
+    for (size_t index = 0; single && index < agenda_.generated_count(); ++index)
+      if (agenda_.trials()[index].shape == shape && agenda_.trials()[index].standard) take_no_effect(index);
   }
 
   SearchContext& context_;
@@ -332,6 +340,8 @@ class Search {
   std::map<uint64_t, Run> runs_;  // by token
   uint64_t next_token_ = 0;
   std::map<ClusterShape, uint32_t> failed_starts_;
+  uint32_t usual_brokers_ = std::min(subject_.profile.brokers, 1U);
+  bool released_further_ = false;
   bool exhausted_ = false;
   bool told_overtime_ = false;
   LoadMeter load_;
@@ -347,15 +357,14 @@ class Search {
 };
 
 /// `settings` must outlive it.
-Result<SearchContext> open_search(const SearchSubject& subject, const SearchSettings& settings,
-                                  std::vector<Trial> trials) {
+Result<SearchContext> open_search(const SearchSubject& subject, const SearchSettings& settings, FaultSet set) {
   Result<TrialBoard> board = TrialBoard::create();
   if (!board) return tl::unexpected(board.error());
   Result<Spool> spool = Spool::create();
   if (!spool) return tl::unexpected(spool.error());
   RealOptions options = settings.options;
   options.parallel_runs = most_runs(subject, settings);
-  Agenda agenda(trials_of_shard(std::move(trials), settings), subject.profile, settings.seed + settings.shard);
+  Agenda agenda(std::move(set), subject.profile, settings.seed + settings.shard);
   return SearchContext{subject, settings, std::move(options), std::move(*spool), std::move(*board), std::move(agenda)};
 }
 
@@ -365,13 +374,18 @@ Result<std::vector<scenarios::SearchedFault>> search_outages(SearchContext& stan
   settings.deadline = scenarios::wall_clock() + settings.outage_budget;
   settings.max_fail -= std::min<uint64_t>(settings.max_fail, standard.result.failures.size());
   settings.options.combinations = false;
-  std::vector<Trial> trials = outage_trials(standard.subject, settings.longest_outage);
-  for (const scenarios::SearchedFault& fault : standard.agenda.summary().faults)
-    if (fault.state != State::kNotTried && is_flink_job(standard.subject))
-      std::erase_if(trials, [&](const Trial& each) { return each.description == fault.description; });
-  Result<SearchContext> own = open_search(standard.subject, settings, std::move(trials));
+  const std::vector<Trial>& tried = standard.agenda.trials();
+  std::vector<Trial> trials;
+  size_t number = 0;
+  for (Trial& trial : outage_trials(standard.subject, settings.longest_outage)) {
+    const auto same = std::ranges::find(tried, trial.description, &Trial::description);
+    const bool is_done = same != tried.end() &&
+                         standard.agenda.outcome(static_cast<size_t>(same - tried.begin())).state != State::kNotTried;
+    if (number++ % settings.shards == settings.shard - 1 && !is_done) trials.push_back(std::move(trial));
+  }
+  Result<SearchContext> own = open_search(standard.subject, settings, {std::move(trials)});
   if (!own) return tl::unexpected(own.error());
-  if (settings.max_fail > 0)
+  if (settings.max_fail > 0 && own->agenda.standard_count() > 0)
     own->tell(fmt::format("Trying {}, for up to {}.", quantity(own->agenda.standard_count(), "long outage"),
                           format_option(settings.outage_budget)));
   const std::optional<Duration> standard_time = standard.result.summary.standard_time;
@@ -391,17 +405,33 @@ Result<std::vector<scenarios::SearchedFault>> search_outages(SearchContext& stan
   return faults;
 }
 
+/// The long outages have their own budget, so they are one cell beside the standard set.
+void add_outage_cell(const SearchSubject& subject, const SearchSettings& settings, scenarios::RealSearch& summary) {
+  std::erase_if(summary.cells, [](const scenarios::CoverageCell& cell) { return cell.target == kOutageRow; });
+  scenarios::CoverageCell& cell = summary.cells.emplace_back(
+      scenarios::CoverageCell{scenarios::CoverageCell::Section::kEngine, kOutageRow, kOutageColumn});
+  if (std::ranges::count(summary.faults, kOutageRow, &scenarios::SearchedFault::target) != 0) return;
+  cell.omission = scenarios::kBeyondTheSet;
+  if (!settings.options.deterministic) cell.omission = kNeedsVirtualTime;
+  if (settings.longest_outage == 0_s) {
+    cell.omission = "--longest-outage is 0s";
+  } else if (outage_trials(subject, settings.longest_outage).empty()) {
+    cell.omission = "its work depends on no server";
+    cell.applies = false;
+  }
+}
+
 }  // namespace
 
-Result<SearchResult> search_for_failure(const SearchSubject& subject, SearchSettings settings) {
-  settings.options.combinations &= !is_flink_job(subject);
-  Result<SearchContext> context = open_search(subject, settings, standard_set_of(subject, settings));
+Result<SearchResult> search_for_failure(const SearchSubject& given, SearchSettings settings) {
+  const SearchSubject subject = completed(given);
+  settings.options.combinations &= !settings.quick;
+  Result<SearchContext> context = open_search(subject, settings, faults_of_search(subject, settings));
   if (!context) return tl::unexpected(context.error());
   SearchResult& result = context->result;
-  settings.tell(
-      fmt::format("Searching. The standard set has {}.", quantity(context->agenda.standard_count(), "fault")));
-  const bool with_outages =
-      settings.options.deterministic && settings.longest_outage > 0_s && subject.profile.brokers > 0;
+  settings.tell(fmt::format("Searching. The {} set has {}.", settings.quick ? "quick" : "standard",
+                            quantity(context->agenda.standard_count(), "fault")));
+  const bool with_outages = settings.options.deterministic && settings.longest_outage > 0_s && !settings.quick;
   const bool combines_later = with_outages && std::exchange(context->options.combinations, false);
   Search search(*context);
   search.run();
@@ -418,15 +448,21 @@ Result<SearchResult> search_for_failure(const SearchSubject& subject, SearchSett
   summary.scenario = subject.scenario.name;
   summary.faults = tried.faults;
   summary.orders = tried.orders;
+  summary.cells = tried.cells;
+  summary.whole_set = tried.whole_set;
+  summary.quick = settings.quick;
   for (const scenarios::SearchedFault& outage : *outages) {
     // The agenda lists every failure of an earlier search.
     std::erase_if(summary.faults,
                   [&](const scenarios::SearchedFault& each) { return each.description == outage.description; });
     summary.faults.push_back(outage);
   }
-  summary.known_not_seen = known_failures_not_seen(subject.scenario, context->agenda.trials(), summary.faults);
-  std::ranges::move(untried_outages(subject, settings.longest_outage, settings.options.deterministic),
-                    std::back_inserter(summary.limits));
+  add_outage_cell(subject, settings, summary);
+  if (!settings.quick) {
+    summary.known_not_seen = known_failures_not_seen(subject.scenario, context->agenda.trials(), summary.faults);
+    std::ranges::move(untried_outages(subject, settings.longest_outage, settings.options.deterministic),
+                      std::back_inserter(summary.limits));
+  }
   std::ranges::move(limits_of(context->subject, context->options, settings.longest_error),
                     std::back_inserter(summary.limits));
   result.interrupted = settings.options.stop != nullptr && *settings.options.stop != 0;

@@ -29,6 +29,7 @@ struct SearchSettings {
   Duration longest_outage = {};                        ///< that the application must survive
   Duration outage_budget = {};  ///< for the long outages in virtual time, which move `deadline` back
   Duration reserve = {};        ///< the last part of the time until `deadline`, which combinations do not get
+  bool quick = false;           ///< only the first faults, which touch every row and kind
 };
 
 struct FoundFailure {

@@ -1,8 +1,9 @@
 // Shortcuts: skips the waiting of a trial in which nothing can happen. They only serve to find candidates.
 #pragma once
 
-#include <map>
-#include <string>
+#include <functional>
+#include <utility>
+#include <vector>
 
 #include "real/run/site.h"
 #include "real/search/profile.h"
@@ -12,32 +13,27 @@ namespace wavetank::real {
 class Shortcuts {
  public:
   /// Both must outlive it.
-  Shortcuts(Site& site, const Profile& profile) : site_(site), profile_(profile) {}
+  Shortcuts(Site& site, const Profile& profile);
+  Shortcuts(const Shortcuts&) = delete;
+  Shortcuts& operator=(const Shortcuts&) = delete;
 
-  /// A task of the loop. It keeps track of the members even while it is not `enabled`.
+  /// A task of the loop. The adapters' tasks keep track of the run even while it is not `enabled`.
   void poll(bool enabled);
   /// The waiting that was saved since the last call.
   Duration take_saved() { return std::exchange(saved_, {}); }
   bool any_taken() const { return any_taken_; }
 
- private:
-  struct Member {
-    Exchange seen;  ///< its latest exchange with its coordinator
-    uint32_t incarnation = 0;
-    Time heard;
-    Time silent_since = Time::never();
-  };
-
-  void note(const Exchange& exchange);
-  Time eviction_time(const Member& member) const;
-  void evict(const Member& member);
+  Site& site() const { return site_; }
+  const Profile& profile() const { return profile_; }
+  /// Notes a shortcut that has saved `time`, without moving the faults.
+  void note(Duration time);
+  /// Moves the pending starts and ends of faults forward by `time`.
   void skip(Duration time);
 
+ private:
   Site& site_;
   const Profile& profile_;
-  size_t noted_ = 0;                       // exchanges
-  std::map<std::string, Member> members_;  // by id
-  std::map<NodeId, uint32_t> joined_;      // the latest incarnation that has asked to join
+  std::vector<std::function<void(bool)>> of_adapters_;
   Duration saved_;
   bool any_taken_ = false;
 };

@@ -5,19 +5,10 @@
 #include <map>
 #include <set>
 
+#include "real/record/steps.h"
 #include "wavetank/hash.h"
 
 namespace wavetank::real {
-namespace {
-
-bool is_idle_polling(const Exchange& exchange) {
-  if (exchange.treatment != Treatment::kPassed || exchange.any_error() != 0) return false;
-  if (exchange.api == "Fetch")
-    return std::ranges::none_of(exchange.partitions, [](const PartitionEntry& each) { return each.records > 0; });
-  return exchange.api.ends_with("Heartbeat") || exchange.api == "Metadata" || exchange.api == "ApiVersions";
-}
-
-}  // namespace
 
 std::vector<faults::Fault> shifted(std::vector<faults::Fault> faults, Duration start, const std::string& prefix) {
   for (faults::Fault& fault : faults) {
@@ -43,6 +34,7 @@ Duration planned_length(const Trial& trial, const Profile& profile) {
 }
 
 Duration waiting_time(const Trial& trial) {
+  if (trial.waiting) return *trial.waiting;
   Duration longest;
   for (const faults::Fault& fault : trial.faults) {
     if (fault.kind == "rolling_deploy") return 80_s;
@@ -54,12 +46,17 @@ Duration waiting_time(const Trial& trial) {
 
 std::vector<uint64_t> orders_in(const Record& record, Time from) {
   std::multimap<Time, std::pair<NodeId, uint64_t>> steps;
-  for (auto each = std::ranges::lower_bound(record.exchanges, from, {}, &Exchange::at); each != record.exchanges.end();
-       ++each)
-    if (!is_idle_polling(*each))
-      steps.emplace(each->at, std::pair(each->client, hash_name(each->api) + (each->reply ? 1 : 0) +
-                                                          (uint64_t{static_cast<uint8_t>(each->treatment)} << 1) +
-                                                          (uint64_t{static_cast<uint16_t>(each->any_error())} << 8)));
+  std::set<size_t> of_steps;
+  for (const InputStep& step : steps_of(record)) of_steps.insert(step.exchange);
+  for (size_t index = 0; index < record.exchanges.size(); ++index) {
+    const Exchange& each = record.exchanges[index];
+    const bool plain = each.treatment == Treatment::kPassed && each.any_error() == 0;
+    if (each.at < from || (plain && !of_steps.contains(index))) continue;
+    const uint64_t hash = hash_name(each.api) + (each.reply ? 1 : 0) +
+                          (uint64_t{static_cast<uint8_t>(each.treatment)} << 1) +
+                          (uint64_t{static_cast<uint16_t>(each.any_error())} << 8);
+    steps.emplace(each.at, std::pair(each.client, hash));
+  }
   for (const ProcessEvent& event : record.events)
     if (event.at >= from) steps.emplace(event.at, std::pair(event.node, static_cast<uint64_t>(event.kind)));
   std::map<NodeId, std::pair<uint64_t, uint64_t>> latest;

@@ -1,6 +1,7 @@
 // Trial: one fault of a search, or a few that belong together, apart from any run.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -13,7 +14,32 @@ namespace wavetank::real {
 struct ClusterShape {
   uint32_t workers = 1;
   uint32_t brokers = 1;
+  bool own_brokers = false;  ///< a fault hits them, so they cannot serve other runs
   friend auto operator<=>(const ClusterShape&, const ClusterShape&) = default;
+};
+
+/// Lower ones find more, and come first. kSlow trials mostly wait. They precede those of a recovery, whose restarts
+/// keep the cores busy meanwhile.
+enum Rank : uint8_t { kFirst, kLikely, kSteady, kSlow, kOfRecovery, kCombination };
+
+/// Identifies a CoverageCell.
+struct CellName {
+  std::string target;
+  std::string kind;
+
+  static CellName of(const scenarios::CoverageCell& cell) { return {cell.target, cell.kind}; }
+  friend auto operator<=>(const CellName&, const CellName&) = default;
+};
+
+/// Reasons for which a cell is not tried.
+inline constexpr const char* kNeedsVirtualTime = "it needs --deterministic";
+inline constexpr const char* kNeedsPauses = "each fault has a run of its own here, whose input cannot pause";
+
+/// Why a fault that has not failed does not count.
+struct MissedMoment {
+  std::string reason;
+  scenarios::SearchedFault::State state = scenarios::SearchedFault::State::kDoubtful;
+  bool by_luck = false;  ///< another seed may hit it
 };
 
 struct Trial {
@@ -27,11 +53,19 @@ struct Trial {
   bool fast = false;          ///< the input has Profile::high_rate()
   bool fresh = false;         ///< it must be the first of its run
   bool real_waiting = false;  ///< it tests the client's own timers, so no session is ended early
-  bool standard = true;
-  int rank = 0;            ///< lower ones find more, and come first
+  bool standard = true;       ///< the search cannot pass without it
+  Rank rank = kFirst;
   bool alone = false;      ///< it needs a run of its own, whose input is spread over its length
   Duration outage = {};    ///< the length of a long outage; 0s: it is none
   std::string limit = {};  ///< sentences for a failure's cause, on the setting that the outage has outlasted
+  CellName cell = {};
+  std::string role = {};                 ///< whose nodes it is about
+  bool idle = false;                     ///< a campaign sends no input until the workers are back
+  bool has_traffic = false;              ///< the fault-free run had the messages that it aims at
+  std::optional<Duration> waiting = {};  ///< in place of the estimate of waiting_time()
+  std::vector<std::string> broker_properties = {};
+  /// Of a trial that races with an engine: nothing if the record shows that it has hit what it aimed at.
+  std::optional<MissedMoment> (*missed_moment)(const Record&) = nullptr;
 };
 
 struct TrialOutcome {
@@ -59,8 +93,8 @@ Duration planned_length(const Trial& trial, const Profile& profile);
 /// For about how long its faults leave the cores idle in a campaign.
 Duration waiting_time(const Trial& trial);
 
-/// A hash of each sequence of three requests, replies or signals of one worker from `from` on, without idle polling.
-/// Ascending, and each once.
+/// A hash of each sequence of three events of one node from `from` on: its steps, its messages that were disturbed or
+/// refused, and its signals. Ascending, and each once.
 std::vector<uint64_t> orders_in(const Record& record, Time from);
 
 }  // namespace wavetank::real

@@ -9,7 +9,7 @@
 #include "real/application/spec.h"
 #include "real/run/finish.h"
 #include "real/run/variations.h"
-#include "real/search/flink_set.h"
+#include "real/search/adapter.h"
 #include "scenarios/text/name.h"
 #include "wavetank/system.h"
 
@@ -32,17 +32,10 @@ const Variations& variations_of(const scenarios::Scenario& scenario) {
 scenarios::Scenario with_shape(const SearchSubject& subject, ClusterShape shape) {
   scenarios::Scenario scenario = subject.scenario;
   const Profile& profile = subject.profile;
-  // Flink aborts such transactions as it restores, and their timeout is usually an hour.
-  if (!is_flink_job(subject))
-    scenario.expect.converge_within =
-        std::max(scenario.expect.converge_within, std::max(profile.session, profile.transaction_timeout) + 15_s);
+  scenario.expect.converge_within =
+      std::max(scenario.expect.converge_within, std::max(profile.session, profile.transaction_timeout) + 15_s);
   variations_of(scenario).set_shape(scenario, shape.workers, shape.brokers);
-  if (is_flink_job(subject) && shape.workers > profile.workers) {
-    FlinkSpec& job = application_of(scenario)->flink;
-    job.taskmanagers = shape.workers;
-    job.properties.push_back(fmt::format("taskmanager.numberOfTaskSlots={}", job.facts.slots));
-    configure_flink_job(*application_of(scenario));
-  }
+  if (subject.set_workers != nullptr && shape.workers > profile.workers) subject.set_workers(scenario, shape.workers);
   // Only a consumer group shows that a program is meant to have several instances.
   for (const Profile& each : profile.programs)
     for (ProgramSpec& program : application_of(scenario)->programs)
@@ -59,6 +52,16 @@ Duration input_after_outage(const SearchSubject& subject, const Trial& trial) {
 }
 
 }  // namespace
+
+SearchSubject completed(SearchSubject subject) {
+  subject.backlog = variations_of(subject.scenario).input(subject.scenario) == Variations::Input::kBacklog;
+  if (const ApplicationSpec* const spec = application_of(subject.scenario))
+    for (const ServiceSpec& service : spec->services)
+      if (Profile::Role* const role = subject.profile.role(service.name); role != nullptr && service.command.empty())
+        role->kind = Profile::Role::Kind::kEndpoint;
+  for (const FaultAdapter* adapter : fault_adapters()) adapter->complete(subject);
+  return subject;
+}
 
 scenarios::Scenario without_faults_and_limits(scenarios::Scenario scenario) {
   const scenarios::Expectations expect{.converge_within = scenario.expect.converge_within,
@@ -107,8 +110,8 @@ scenarios::Scenario scenario_with(const SearchSubject& subject, const Trial& tri
     }
     start = input == Variations::Input::kBacklog ? 0_s : std::min(start, 100_ms * (whole / 400_ms));
   }
-  if (trial.faults.front().id == kSlowFetches)
-    application_of(scenario)->kafka.properties.emplace_back("fetch.max.bytes=2048");
+  for (const std::string& property : trial.broker_properties)
+    application_of(scenario)->kafka.properties.push_back(property);
   scenario.faults.faults = shifted(trial.faults, start);
   // A backlog may be worked off before a trial's lead has passed.
   if (input == Variations::Input::kBacklog)

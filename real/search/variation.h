@@ -17,7 +17,19 @@ struct SearchSubject {
   bool keeps_rate = false;                 ///< its output depends on the rate of the input
   std::vector<std::string> services = {};  ///< the roles of other servers
   std::vector<ClientTimeout> timeouts = {};
+
+  // completed() sets the rest.
+  bool backlog = false;  ///< the application may finish before a fault comes
+  /// A run needs a whole core for about a minute. The standard set then has one trial for each cell, and a failure is
+  /// neither repeated nor shrunk.
+  bool costly = false;
+  std::vector<std::string> limits = {};  ///< sentences of the adapters on what the search leaves out
+  /// For an engine whose workers the scenario does not count itself; null for any other application.
+  void (*set_workers)(scenarios::Scenario&, uint32_t count) = nullptr;
 };
+
+/// With what the scenario and the adapters add to the profile.
+SearchSubject completed(SearchSubject subject);
 
 /// `scenario` as the subject of a search has it. A generated input lasts no longer than the search needs to learn.
 scenarios::Scenario without_faults_and_limits(scenarios::Scenario scenario);

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "reports/cause_text.h"
+#include "reports/coverage_table.h"
 #include "reports/page/sections.h"
 #include "reports/search_text.h"
 #include "reports/words.h"
@@ -93,7 +94,12 @@ void write_search_rows(Html& html, const Details::Table& table, const scenarios:
 
 void write_real_search(Html& html, const scenarios::RealSearch& search) {
   html.prose("p", {}, search_sentence(search));
-  write_search_rows(html, search_table(search), search);
+  const CoverageTables coverage = coverage_tables(search);
+  for (const Details::Table& table : coverage.tables) write_search_rows(html, table, search);
+  if (coverage.tables.empty())
+    write_search_rows(html, search_table(search), search);
+  else
+    write_sentences(html, coverage.legend);
   if (const std::vector<std::string> exits = exit_sentences(search); !exits.empty()) {
     html.element("h3", "Exits");
     write_note(html, "An exit is a legitimate answer to a fault. The process was restarted.");

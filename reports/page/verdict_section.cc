@@ -163,7 +163,9 @@ void write_first_screen(Html& html, const Contents& page, const std::vector<Scen
   const bool several = all.size() > 1;
   const VerdictSection section(html);
   const char* const mark = verdict.tone == "good" ? "✓" : verdict.tone == "bad" ? "✗" : verdict.but.empty() ? "?" : "!";
-  write_verdict_title(html, std::string(verdict.tone), mark, verdict.word, verdict.but);
+  const std::string title =
+      verdict.scope.empty() ? std::string(verdict.word) : fmt::format("{} ({})", verdict.word, verdict.scope);
+  write_verdict_title(html, std::string(verdict.tone), mark, title, verdict.but);
   const RunResult* const explained = explained_run(suite);
   if (explained != nullptr) write_cause(html, suite, *explained);
   if (explained != nullptr && explained->real && !explained->real->acceptance.empty()) {

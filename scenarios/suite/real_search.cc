@@ -5,6 +5,8 @@
 
 #include <algorithm>
 
+#include "scenarios/coverage.h"
+
 namespace wavetank::scenarios {
 namespace {
 
@@ -14,20 +16,36 @@ size_t faults_in(const RealSearch& search, SearchedFault::State state) {
   return static_cast<size_t>(std::ranges::count(search.faults, state, &SearchedFault::state));
 }
 
+/// The cells whose traffic exists, and whose faults have all missed it.
+std::vector<std::string> missed_cells(const RealSearch& search) {
+  std::vector<std::string> doubts;
+  for (const CoverageCell& cell : search.cells) {
+    if (!cell.must_hit || state_of_cell(search, cell) != SearchedFault::State::kNoEffect) continue;
+    const auto first = std::ranges::find_if(search.faults, [&](const SearchedFault& fault) {
+      return fault.target == cell.target && fault.kind == cell.kind;
+    });
+    doubts.push_back(fmt::format("no fault \"{}\" had an effect on \"{}\", although that traffic exists: {} ({})",
+                                 cell.kind, cell.target, first->description, first->reason));
+  }
+  return doubts;
+}
+
 std::vector<std::string> search_doubts(const RealSearch& search) {
   using enum SearchedFault::State;
   std::vector<std::string> doubts;
   const auto is_left = [](const SearchedFault& fault) { return fault.standard && fault.state == kNotTried; };
   if (const auto left = std::ranges::count_if(search.faults, is_left); left > 0)
     doubts.push_back(fmt::format(
-        "{} of the {} standard faults were not tried; raise --budget, or use --resume, --shard or more cores", left,
-        std::ranges::count(search.faults, true, &SearchedFault::standard)));
+        "{} of the {} {} faults were not tried; raise --budget, or use --resume, --shard or more cores", left,
+        std::ranges::count(search.faults, true, &SearchedFault::standard), search.quick ? "quick" : "standard"));
   else if (faults_in(search, kPassed) + faults_in(search, kKnown) == 0)
     doubts.emplace_back("no fault was injected and judged");
   size_t listed = 0;
   for (const SearchedFault& fault : search.faults)
     if ((fault.state == kNotTried && !fault.standard) || (fault.state == kDoubtful && listed++ < kListedSearchDoubts))
       doubts.push_back(fault.description + ": " + fault.reason);
+  for (std::string& doubt : missed_cells(search))
+    if (listed++ < kListedSearchDoubts) doubts.push_back(std::move(doubt));
   if (listed > kListedSearchDoubts) doubts.push_back(fmt::format("and {} more in doubt", listed - kListedSearchDoubts));
   return doubts;
 }

@@ -4,9 +4,9 @@
 #include <sstream>
 
 #include "real/cause/cause.h"
+#include "real/flink/trials/adapter.h"
 #include "real/judge/flink_account.h"
 #include "real/record/flink_events.h"
-#include "real/search/flink_set.h"
 
 namespace wavetank::real {
 namespace {

@@ -8,7 +8,7 @@
 #include "real/progress/obstacles.h"
 #include "real/record/file.h"
 #include "real/record/flow.h"
-#include "real/search/standard_set.h"
+#include "real/search/generator.h"
 #include "real/search/variation.h"
 #include "scenarios/text/reader.h"
 #include "tests/where.h"
@@ -121,7 +121,7 @@ TEST(Pipeline, each_program_gets_faults_at_its_own_requests_and_they_read_back) 
                             .scenario.value_or(scenarios::Scenario()),
                         profile_of(outbox_record(), {}, 10_s)};
   subject.profile.programs.at(0).in_group = true;
-  const std::vector<Trial> trials = standard_trials(subject.profile, {});
+  const std::vector<Trial> trials = generate_faults(subject, {}).trials;
   const auto count = [&](const char* text) { return std::ranges::count(trials, text, &Trial::description); };
   EXPECT_EQ(count("in relay, a worker is killed at the reply to request 4 to db"), 1);
   EXPECT_EQ(count("in relay, request 4 to db stalls while other work goes on"), 1);

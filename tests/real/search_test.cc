@@ -4,84 +4,21 @@
 #include <algorithm>
 #include <set>
 
-#include "real/job/experiment.h"
 #include "real/search/agenda.h"
 #include "real/search/confirmation.h"
 #include "real/search/outages.h"
 #include "scenarios/suite/real_search.h"
-#include "scenarios/text/reader.h"
-#include "systems/built_in.h"
 #include "systems/pipeline/spec.h"
+#include "tests/real/searched_job.h"
 
 namespace wavetank::real {
 namespace {
 
 using SearchState = scenarios::SearchedFault::State;
 
-scenarios::ReadResult read_job(const std::string& text) {
-  return scenarios::read_scenario_text(systems::built_in_systems(), "job.yaml", text);
-}
-
-constexpr const char* kSearchedJob = R"(version: 1
-name: orders
-system: kafka-consumer
-cluster: {workers: {count: 1}}
-job: {sources: {orders: {partitions: 4}}, sinks: {shipments: {from: orders}}}
-workload: {rate: 20/s, duration: 8s}
-real: {worker: {command: [app]}, database: {command: [db]}}
-)";
-
-SearchSubject transactional_subject(const char* acks = "-1") {
-  SearchSubject subject{read_job(kSearchedJob).scenario.value_or(scenarios::Scenario()),
-                        {.in_group = true,
-                         .rate = 20,
-                         .session = 45_s,
-                         .transaction_timeout = 60_s,
-                         .first_commit = 1_s,
-                         .startup = 1_s}};
-  for (const char* api : {"EndTxn", "TxnOffsetCommit", "Produce", "Fetch", "Heartbeat", "JoinGroup", "SyncGroup",
-                          "OffsetFetch", "ListOffsets"}) {
-    const bool steady = subject.profile.steps.size() < 5;
-    subject.profile.steps.push_back({api,
-                                     "brokers",
-                                     {.api = api,
-                                      .version = 9,
-                                      .decoded = true,
-                                      .transaction = "t",
-                                      .fields = {{"Acks", api == std::string("Produce") ? acks : ""}}},
-                                     steady ? 1_s : 0_s});
-  }
-  subject.profile.steps.push_back({"service", "database", {}, 10_ms, 3});
-  return subject;
-}
-
-const Trial& trial_named(const std::vector<Trial>& trials, const std::string& description) {
-  return trials.at(static_cast<size_t>(std::ranges::find(trials, description, &Trial::description) - trials.begin()));
-}
-
-std::string complaint_about(const SearchSubject& subject, const Trial& trial) {
-  const scenarios::ReadResult read = read_job(scenarios::write_scenario(scenario_with(subject, trial, 10_s)));
-  if (!read.scenario) return read.problems.front().message;
-  const std::vector<scenarios::Problem> problems = job_experiment(*read.scenario)->problems(true);
-  return problems.empty() ? "" : problems.front().message;
-}
-
-TEST(StandardSet, disk_faults_go_to_programs_that_write_and_services_that_sync) {
-  SearchSubject subject = transactional_subject();
-  const size_t others = standard_trials(subject.profile, {}).size();
-  subject.profile.disks = {{.role = "database", .writes = true}, {.role = "worker", .of_program = true}};
-  EXPECT_EQ(standard_trials(subject.profile, {}).size(), others);
-  subject.profile.disks[0].syncs = subject.profile.disks[1].writes = true;
-  const std::vector<Trial> trials = standard_trials(subject.profile, {});
-  EXPECT_EQ(trials.size(), others + 7);
-  EXPECT_EQ(trials.front().description, "every worker loses power after a commit");
-  for (const Trial& trial : trials)
-    EXPECT_EQ(trial.group == trials.front().group ? complaint_about(subject, trial) : "", "");
-}
-
 TEST(StandardSet, each_trial_and_combination_is_a_scenario_that_reads_back_and_can_run) {
   const SearchSubject subject = transactional_subject();
-  const std::vector<Trial> trials = standard_trials(subject.profile, {});
+  const std::vector<Trial> trials = trials_of(subject);
   Random random(1);
   std::set<std::string> descriptions;
   for (const Trial& trial : trials) {
@@ -104,7 +41,7 @@ TEST(LongOutages, each_can_run_and_none_exceeds_the_longest_one) {
     EXPECT_EQ(complaint_about(subject, trial), "") << trial.description;
     plans += trial.faults.front().kind + " " + std::to_string(trial.outage / 1_s) + ", ";
   }
-  EXPECT_EQ(plans, "kill 920, pause 920, drop 150, pause 330, hold 330, partition 920, ");
+  EXPECT_EQ(plans, "kill 920, pause 920, drop 150, pause 330, hold 330, partition 920, partition 920, ");
   EXPECT_EQ(outage_trials(subject, 890_s).front().description,
             "all workers are killed at a commit and stay down for 890s, close to t (15min, )");
 }
@@ -131,19 +68,18 @@ TEST(LongOutages, a_configured_delivery_timeout_replaces_the_default_of_the_libr
 
 TEST(StandardSet, durations_follow_the_session_and_a_service_is_interrupted_after_each_of_its_replies) {
   const SearchSubject subject = transactional_subject();
-  const std::vector<Trial> trials = standard_trials(subject.profile, {});
-  const Trial& pause = trial_named(trials, "a worker is paused at an EndTxn");
+  const std::vector<Trial> trials = trials_of(subject);
+  const Trial pause = trial_named(trials, "a worker is paused at an EndTxn");
   EXPECT_GT(pause.faults.front().lasting, 45_s);
   EXPECT_EQ(pause.shape.workers, 2U);
   EXPECT_EQ(trial_named(trials, "a worker is killed at the reply to request 3 to database").faults.front().trigger.nth,
             3U);
   EXPECT_EQ(trial_named(trials, "the transaction coordinator is lost").shape.brokers, 3U);
-  EXPECT_TRUE(trials.front().fresh);
 }
 
 TEST(StandardSet, a_write_without_acknowledgements_gets_no_error_and_no_reply) {
   const auto of_replies = [](const char* acks) {
-    return std::ranges::count_if(standard_trials(transactional_subject(acks).profile, {}), [](const Trial& trial) {
+    return std::ranges::count_if(trials_of(transactional_subject(acks)), [](const Trial& trial) {
       return trial.description.starts_with("Produce is answered") ||
              trial.description.find("reply to a Produce") != std::string::npos;
     });
@@ -153,8 +89,8 @@ TEST(StandardSet, a_write_without_acknowledgements_gets_no_error_and_no_reply) {
 }
 
 TEST(StandardSet, a_late_end_of_a_transaction_arrives_before_its_producer_can_write_again) {
-  const std::vector<Trial> trials = standard_trials(transactional_subject().profile, {});
-  const Trial& late = trial_named(trials, "an EndTxn arrives after its own retry");
+  const std::vector<Trial> trials = trials_of(transactional_subject());
+  const Trial late = trial_named(trials, "an EndTxn arrives after its own retry");
   ASSERT_EQ(late.faults.size(), 2U);
   EXPECT_EQ(late.faults[0].until.value_or(faults::Trigger()).message, "transaction.next-write");
   EXPECT_EQ(late.faults[1].trigger.message, "transaction.next-write");
@@ -164,18 +100,18 @@ TEST(StandardSet, a_late_end_of_a_transaction_arrives_before_its_producer_can_wr
 
 TEST(StandardSet, the_input_of_a_reproducer_outlasts_its_fault) {
   const SearchSubject subject = transactional_subject();
-  const scenarios::Scenario scenario = scenario_with(
-      subject, trial_named(standard_trials(subject.profile, {}), "a worker is paused at an EndTxn"), 50_s);
+  const scenarios::Scenario scenario =
+      scenario_with(subject, trial_named(trials_of(subject), "a worker is paused at an EndTxn"), 50_s);
   EXPECT_GT(scenario.faults.faults.front().trigger.since, subject.profile.first_commit);
   EXPECT_GT(pipeline::workload_of(scenario).duration, scenario.faults.faults.front().trigger.since + 50_s);
 }
 
 TEST(SearchAgenda, a_trial_with_orders_of_its_own_is_combined_most) {
   const Profile profile = transactional_subject().profile;
-  const std::vector<Trial> all = standard_trials(profile, {});
+  const std::vector<Trial> all = trials_of(transactional_subject());
   Agenda agenda(
-      {trial_named(all, "a worker is killed at an EndTxn"), trial_named(all, "a worker is killed at a Produce"),
-       trial_named(all, "a worker is killed at a Fetch")},
+      {{trial_named(all, "a worker is killed at an EndTxn"), trial_named(all, "a worker is killed at a Produce"),
+        trial_named(all, "a worker is killed at a Fetch")}},
       profile, 1);
   agenda.note({.trial = 0, .state = SearchState::kPassed, .orders = {1}});
   agenda.note({.trial = 1, .state = SearchState::kPassed, .orders = {1, 2, 3, 4, 5, 6, 7, 8, 9}});
@@ -204,7 +140,7 @@ void confirm_all(Confirmation& confirmation, const std::string& culprit) {
 
 TEST(SearchConfirmation, a_failure_that_the_previous_trial_has_caused_is_confirmed_and_shrunk_to_that) {
   const SearchSubject subject = transactional_subject();
-  const std::vector<Trial> all = standard_trials(subject.profile, {});
+  const std::vector<Trial> all = trials_of(subject);
   const std::pair previous(trial_named(all, "a worker is paused at an EndTxn"), 50_s);
   Confirmation confirmation(subject, trial_named(all, "a worker is killed at a Produce"), {.length = 5_s}, previous);
   confirm_all(confirmation, "pause");
@@ -221,7 +157,8 @@ TEST(SearchConfirmation, a_failure_that_the_previous_trial_has_caused_is_confirm
 
 TEST(SearchConfirmation, no_round_begins_after_the_budget) {
   const SearchSubject subject = transactional_subject();
-  Confirmation confirmation(subject, standard_trials(subject.profile, {}).front(), {.length = 5_s}, std::nullopt);
+  Confirmation confirmation(subject, trial_named(trials_of(subject), "a worker is killed at a Fetch"), {.length = 5_s},
+                            std::nullopt);
   while (const auto attempt = confirmation.next_attempt())
     confirmation.finish(*attempt, {.outcome = scenarios::Outcome::kHeld}, false);
   EXPECT_EQ(confirmation.passed_runs().second, 3U);
@@ -247,7 +184,7 @@ TEST(SearchVerdict, a_streams_group_or_a_share_group_cannot_pass) {
   const auto conclusion = [](const char* heartbeat) {
     Record record{{.nodes = {{"worker-1", "worker"}, {"broker-1", "broker"}}}};
     record.exchanges.push_back({.client = 0, .server = 1, .api = heartbeat});
-    Agenda agenda({Trial()}, profile_of(record, record, 10_s), 1);
+    Agenda agenda({{Trial()}}, profile_of(record, record, 10_s), 1);
     agenda.conclude(0, SearchState::kPassed, "");
     scenarios::SuiteResult suite{.scenarios = {{.conclusion = Conclusion::kPassed}},
                                  .real_searches = {agenda.summary()}};

@@ -1,0 +1,38 @@
+// FaultAdapter: what the search can know about one protocol or engine, beyond the nodes and links of any application.
+#pragma once
+
+#include <functional>
+#include <span>
+
+#include "real/search/search.h"
+
+namespace wavetank::real {
+
+class FaultTable;
+class OutageSet;
+class Shortcuts;
+
+/// An adapter adds steps, moments and errors, and removes no fault. Each method does nothing for an application that
+/// does not use its protocol or engine.
+class FaultAdapter {
+ public:
+  virtual ~FaultAdapter() = default;
+
+  /// Adds the steps and timeouts that the requests of the programs show.
+  virtual void read_steps(const Record& /*fault_free*/, Profile& /*profile*/) const {}
+  /// Adds what only the scenario shows.
+  virtual void complete(SearchSubject& /*subject*/) const {}
+  /// Comes after the faults that every application gets.
+  virtual void add_trials(const SearchSubject& /*subject*/, FaultTable& /*table*/) const {}
+  virtual void add_outages(OutageSet& /*outages*/) const {}
+  /// Makes any further run without which the failure of `run` does not count, and enters its outcome.
+  virtual void control(const scenarios::Scenario& /*scenario*/, const SearchSettings& /*settings*/,
+                       RealOutcome& /*run*/) const {}
+  /// A task of a campaign that ends waits early while its argument is true; null if there is none.
+  virtual std::function<void(bool)> shortcut(Shortcuts& /*shortcuts*/) const { return nullptr; }
+};
+
+/// Those of protocols first, because an engine builds on them.
+std::span<const FaultAdapter* const> fault_adapters();
+
+}  // namespace wavetank::real

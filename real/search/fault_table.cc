@@ -1,0 +1,60 @@
+// Each cell ends with either trials or a reason.
+#include "real/search/fault_table.h"
+
+#include <algorithm>
+
+#include "env/check.h"
+
+namespace wavetank::real {
+
+void FaultTable::add_row(Section section, const std::string& target, std::span<const char* const> kinds) {
+  for (const char* kind : kinds)
+    if (std::ranges::count(cells_, CellName{target, kind}, &CellName::of) == 0)
+      cells_.push_back({section, target, kind});
+}
+
+scenarios::CoverageCell& FaultTable::at(const CellName& cell) {
+  const auto found = std::ranges::find(cells_, cell, &CellName::of);
+  CHECK(found != cells_.end(), "the table has the cell {} / {}", cell.target, cell.kind);
+  return *found;
+}
+
+Trial& FaultTable::add(Trial trial) {
+  at(trial.cell);
+  return trials_.emplace_back(std::move(trial));
+}
+
+bool FaultTable::has_trial(const CellName& cell) const { return std::ranges::count(trials_, cell, &Trial::cell) != 0; }
+
+void FaultTable::explain(const CellName& cell, std::string reason, bool applies) {
+  if (excluded_.contains(cell)) return;
+  at(cell).omission = std::move(reason);
+  at(cell).applies = applies;
+}
+
+void FaultTable::exclude(const CellName& cell, std::string reason, bool applies) {
+  explain(cell, std::move(reason), applies);
+  excluded_.insert(cell);
+}
+
+FaultSet FaultTable::finish() {
+  FaultSet set;
+  std::set<std::string> descriptions;
+  std::set<CellName> filled;
+  for (Trial& trial : trials_) {
+    if (excluded_.contains(trial.cell) || !descriptions.insert(trial.description).second) continue;
+    scenarios::CoverageCell& cell = at(trial.cell);
+    cell.omission.clear();
+    cell.applies = true;
+    cell.must_hit |= trial.has_traffic;
+    filled.insert(trial.cell);
+    set.trials.push_back(std::move(trial));
+  }
+  for (const scenarios::CoverageCell& cell : cells_)
+    CHECK(filled.contains(CellName::of(cell)) || !cell.omission.empty(), "the cell {} / {} has a trial or a reason",
+          cell.target, cell.kind);
+  set.cells = std::move(cells_);
+  return set;
+}
+
+}  // namespace wavetank::real

@@ -1,0 +1,93 @@
+// Puts the parts of the table together, and decides which of its trials a search must try.
+#include "real/search/generator.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "real/search/adapter.h"
+#include "real/search/breadth.h"
+
+namespace wavetank::real {
+namespace {
+
+/// One trial stands for each cell, besides those that an adapter insists on. A pause or a SIGTERM at a step is left to
+/// the same signal between steps.
+void keep_representatives(FaultSet& set, size_t quick) {
+  std::set<CellName> represented;
+  for (const scenarios::CoverageCell& cell : set.cells)
+    if (cell.section == FaultTable::Section::kSteps && (cell.kind == column::kPause || cell.kind == column::kStop))
+      represented.insert(CellName::of(cell));
+  for (const Trial& trial : set.trials)
+    if (trial.missed_moment != nullptr) represented.insert(trial.cell);
+  for (size_t i = 0; i < set.trials.size(); ++i) {
+    Trial& trial = set.trials[i];
+    trial.standard = represented.insert(trial.cell).second || i < quick || trial.missed_moment != nullptr;
+  }
+}
+
+}  // namespace
+
+FaultSet generate_faults(const SearchSubject& subject, const SearchScope& scope, SearchDepth depth) {
+  FaultTable table(scope);
+  add_node_faults(subject, table);
+  for (const Profile* program : subject.profile.each_program()) add_step_faults(subject, {table, *program});
+  for (const Profile& service : subject.profile.services) add_step_faults(subject, {table, service});
+  for (const Profile* program : subject.profile.each_program()) add_ownership_faults(subject, {table, *program});
+  for (const FaultAdapter* adapter : fault_adapters()) adapter->add_trials(subject, table);
+
+  FaultSet set = table.finish();
+  const size_t quick = breadth_first(set);
+  if (subject.costly) keep_representatives(set, quick);
+  set.whole = static_cast<size_t>(std::ranges::count(set.trials, true, &Trial::standard));
+  for (size_t i = quick; depth == SearchDepth::kQuick && i < set.trials.size(); ++i) set.trials[i].standard = false;
+  std::stable_partition(set.trials.begin(), set.trials.end(), [](const Trial& trial) { return trial.standard; });
+  // A quick search ends with its longest wait, so that should begin at once.
+  if (depth == SearchDepth::kQuick && !scope.virtual_time)
+    std::stable_partition(set.trials.begin(), set.trials.begin() + static_cast<ptrdiff_t>(quick), is_slow);
+  return set;
+}
+
+FaultSet shard_of(FaultSet set, uint32_t shard, uint32_t shards) {
+  std::map<CellName, size_t> sizes;
+  for (const Trial& trial : set.trials) sizes[trial.cell] += trial.standard ? 1 : 0;
+  std::vector<size_t> loads(shards);
+  std::set<CellName> foreign;
+  for (const Trial& trial : set.trials) {
+    const auto size = sizes.extract(trial.cell);
+    if (!size) continue;
+    const auto least = std::ranges::min_element(loads);
+    *least += size.mapped();
+    if (least - loads.begin() != shard - 1) foreign.insert(trial.cell);
+  }
+  std::erase_if(set.trials, [&](const Trial& trial) { return foreign.contains(trial.cell); });
+  std::erase_if(set.cells, [&](const scenarios::CoverageCell& cell) { return foreign.contains(CellName::of(cell)); });
+  return set;
+}
+
+Trial combined(const Trial& first, const Trial& second, const Profile& profile, Random& random) {
+  // Short offsets hit the first fault itself, and long ones the rebalance that follows a session.
+  const Duration longest = random.below(2) == 0 ? 1_s : std::min(planned_length(first, profile), profile.absence());
+  const Duration offset = 100_ms * static_cast<int64_t>(random.below(static_cast<uint64_t>(longest / 100_ms)));
+  Trial both = first;
+  both.group = "combinations";
+  both.description = fmt::format("{}; {} later, {}", first.description, format_option(offset), second.description);
+  for (faults::Fault& fault : shifted(second.faults, offset, fmt::format("f{}-", first.faults.size() + 1))) {
+    fault.must_touch = false;
+    both.faults.push_back(std::move(fault));
+  }
+  both.shape = {std::max(first.shape.workers, second.shape.workers),
+                std::max(first.shape.brokers, second.shape.brokers),
+                first.shape.own_brokers || second.shape.own_brokers};
+  both.patience = std::max(first.patience, second.patience);
+  both.step.clear();
+  both.cell = {};
+  both.fast |= second.fast;
+  both.fresh = both.standard = both.idle = false;
+  both.rank = kCombination;
+  return both;
+}
+
+}  // namespace wavetank::real

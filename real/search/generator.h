@@ -1,0 +1,36 @@
+// The generator: every fault of a search, as the product of what the fault-free runs have shown with what can go wrong.
+//
+//   each role       x  kill, SIGTERM, pause, isolation, power failure, disk errors     (node_faults.cc)
+//   each step       x  lost, late, reset, errors, signals before and after             (step_faults.cc)
+//   each change     x  while idle, while busy, while a peer is slow                    (ownership_faults.cc)
+//
+// The adapters then add the errors and moments of their protocols, and breadth_first() orders the whole.
+#pragma once
+
+#include <vector>
+
+#include "real/search/trial_maker.h"
+#include "real/search/variation.h"
+#include "wavetank/random.h"
+
+namespace wavetank::real {
+
+/// How far a search goes.
+enum class SearchDepth : uint8_t { kQuick, kStandard };
+
+/// The standard trials come first. The others take the place of one that had no effect, or get a further budget.
+FaultSet generate_faults(const SearchSubject& subject, const SearchScope& scope,
+                         SearchDepth depth = SearchDepth::kStandard);
+
+/// The part of `set` for one of `shards` searches, counted from 1. The trials of a cell stay together, so that each
+/// shard can tell whether its cells were hit.
+FaultSet shard_of(FaultSet set, uint32_t shard, uint32_t shards);
+
+/// `second` begins during `first` or during the recovery from it.
+Trial combined(const Trial& first, const Trial& second, const Profile& profile, Random& random);
+
+void add_node_faults(const SearchSubject& subject, FaultTable& table);
+void add_step_faults(const SearchSubject& subject, const TrialMaker& maker);
+void add_ownership_faults(const SearchSubject& subject, const TrialMaker& maker);
+
+}  // namespace wavetank::real

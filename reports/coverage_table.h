@@ -1,0 +1,24 @@
+// The table of a search on real processes: what the application has, by the kinds of fault, and what each cell showed.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "scenarios/result.h"
+
+namespace wavetank::reports {
+
+struct CoverageTables {
+  /// One for each section that has cells. A cell holds a mark, or the letter of the reason why it was not tried.
+  std::vector<Details::Table> tables;
+  /// The meaning of each mark and letter that the tables use: "a: not tried, because it needs --deterministic".
+  std::vector<std::string> legend;
+};
+
+/// No tables for the results of a release that had no cells.
+CoverageTables coverage_tables(const scenarios::RealSearch& search);
+
+/// "quick: 25 of 160 faults"; "" unless the searches of `suite` were quick.
+std::string quick_remark(const scenarios::SuiteResult& suite);
+
+}  // namespace wavetank::reports

@@ -1,0 +1,27 @@
+// What has become of one cell of a search's table.
+#pragma once
+
+#include <algorithm>
+#include <optional>
+#include <string_view>
+
+#include "scenarios/real_run.h"
+
+namespace wavetank::scenarios {
+
+/// The omission of a cell that has faults, but none in the part of the set that this search had to try.
+inline constexpr std::string_view kBeyondTheSet = "it is beyond this set";
+
+/// The gravest state of its faults, where one that has passed outweighs those without effect. Nothing if it has none.
+inline std::optional<SearchedFault::State> state_of_cell(const RealSearch& search, const CoverageCell& cell) {
+  using enum SearchedFault::State;
+  for (const SearchedFault::State state : {kFailed, kDoubtful, kKnown, kNotTried, kPassed, kNoEffect}) {
+    const auto has_state = [&](const SearchedFault& fault) {
+      return fault.state == state && fault.target == cell.target && fault.kind == cell.kind;
+    };
+    if (std::ranges::any_of(search.faults, has_state)) return state;
+  }
+  return std::nullopt;
+}
+
+}  // namespace wavetank::scenarios

@@ -1,0 +1,212 @@
+// The generator's table, its order, and what becomes of a cell in a search and in its report.
+#include "real/search/generator.h"
+
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <set>
+
+#include "real/application/spec.h"
+#include "real/search/agenda.h"
+#include "reports/coverage_table.h"
+#include "scenarios/suite/real_search.h"
+#include "tests/real/searched_job.h"
+
+namespace wavetank::real {
+namespace {
+
+using FaultState = scenarios::SearchedFault::State;
+
+constexpr const char* kTaskQueue = R"(version: 1
+name: shop
+system: application
+kafka: {enabled: false}
+services:
+  queue: {command: [queue], port: 5672, count: 3}
+programs:
+  api: {command: [api], port: 8080}
+  tasks: {command: [tasks], count: 2}
+inputs:
+  orders: {file: orders.jsonl, http: "http://api:8080/"}
+)";
+
+/// `api` publishes each input without a reply. The queue copies it to a second member, and pushes it to `tasks`.
+SearchSubject task_queue_subject() {
+  Record record{{.nodes = {{"api-1", "api", true, true},
+                           {"tasks-1", "tasks", true, true},
+                           {"tasks-2", "tasks", true, true},
+                           {"queue-1", "queue"},
+                           {"queue-2", "queue"},
+                           {"queue-3", "queue"}}}};
+  const auto send = [&](uint32_t input, NodeId client, bool reply, bool with_id) {
+    record.exchanges.push_back({.at = Time{} + 1_s * input,
+                                .client = client,
+                                .server = client == 3 ? 4U : 3U,
+                                .connection = client,
+                                .api = "service",
+                                .reply = reply,
+                                .inputs = std::vector<uint32_t>(with_id ? 1 : 0, input)});
+  };
+  for (uint32_t input = 0; input < 8; ++input) {
+    record.input.push_back({.topic = "orders"});
+    send(input, 0, false, true);
+    send(input, 3, false, true);
+    send(input, 1, true, true);
+    send(input, 1, false, false);
+  }
+  record.disks = {{.node = 3, .kind = DiskEvent::Kind::kWrites}};
+  record.ending.input_ended = Time{} + 8_s;
+  const scenarios::ReadResult read = scenarios::read_scenario_text({&application_kind(), 1}, "", kTaskQueue);
+  return completed({read.scenario.value_or(scenarios::Scenario()), profile_of(record, {}, 10_s)});
+}
+
+scenarios::CoverageCell cell_named(const FaultSet& set, const CellName& name) {
+  const auto found = std::ranges::find(set.cells, name, &CellName::of);
+  return set.cells.at(static_cast<size_t>(found - set.cells.begin()));
+}
+
+std::vector<SearchSubject> generator_subjects() {
+  SearchSubject costly = transactional_subject();
+  costly.costly = true;
+  costly.divisible = false;
+  return {transactional_subject(), transactional_subject("0"), task_queue_subject(), costly};
+}
+
+TEST(Generator, each_cell_has_either_faults_or_a_reason) {
+  for (const SearchSubject& subject : generator_subjects())
+    for (const bool virtual_time : {false, true}) {
+      const FaultSet set = generate_faults(subject, {.virtual_time = virtual_time});
+      for (const scenarios::CoverageCell& cell : set.cells)
+        EXPECT_EQ(std::ranges::count(set.trials, CellName::of(cell), &Trial::cell) == 0, !cell.omission.empty())
+            << cell.target << " / " << cell.kind;
+    }
+}
+
+TEST(Generator, the_quick_set_begins_the_whole_one_and_touches_each_row_and_kind) {
+  for (const SearchSubject& subject : generator_subjects()) {
+    const FaultSet whole = generate_faults(subject, {.virtual_time = true});
+    const FaultSet quick = generate_faults(subject, {.virtual_time = true}, SearchDepth::kQuick);
+    const auto count = static_cast<size_t>(std::ranges::count(quick.trials, true, &Trial::standard));
+    EXPECT_TRUE(count >= 25 && count <= 32) << count;
+    EXPECT_EQ(quick.whole, whole.whole);
+    std::set<std::string> touched;
+    for (size_t i = 0; i < count; ++i) {
+      EXPECT_EQ(quick.trials[i].description, whole.trials[i].description);
+      touched.insert({quick.trials[i].cell.target, quick.trials[i].cell.kind});
+    }
+    for (const Trial& trial : whole.trials)
+      EXPECT_TRUE(touched.contains(trial.cell.target) && touched.contains(trial.cell.kind)) << trial.description;
+  }
+}
+
+TEST(Generator, any_broker_gets_faults_at_its_publish_delivery_and_acknowledgement) {
+  const SearchSubject subject = task_queue_subject();
+  const FaultSet set = generate_faults(subject, {.usual = {1, 0}, .virtual_time = true}, SearchDepth::kQuick);
+  EXPECT_TRUE(trial_named(set.trials, "in tasks, a worker is killed just after an acknowledgement to queue").standard);
+  EXPECT_EQ(trial_named(set.trials, "in tasks, a delivery from queue is 3s late").cell.target,
+            "deliver, queue to tasks");
+  EXPECT_EQ(trial_named(set.trials, "in queue, a member is killed at a write to queue").cell.target,
+            "write, within queue");
+  EXPECT_EQ(cell_named(set, {"write, api to queue", column::kBriefError}).omission, "it gets no reply");
+  EXPECT_NE(cell_named(set, {"api joins", column::kBusy}).omission, "");
+  EXPECT_EQ(cell_named(set, {"tasks joins", column::kBusy}).omission, "");
+  for (const Trial& trial : set.trials) {
+    const std::string text = scenarios::write_scenario(scenario_with(subject, trial, 10_s));
+    EXPECT_EQ(scenarios::render(scenarios::read_scenario_text({&application_kind(), 1}, "", text).problems), "");
+    EXPECT_EQ(trial.description.find("partition"), std::string::npos) << trial.description;
+  }
+}
+
+TEST(Generator, a_store_that_never_syncs_loses_power_early_and_wall_time_lists_that_as_untried) {
+  const SearchSubject subject = task_queue_subject();
+  EXPECT_TRUE(trial_named(generate_faults(subject, {.virtual_time = true}, SearchDepth::kQuick).trials,
+                          "queue loses power between steps")
+                  .standard);
+  const scenarios::CoverageCell cell = cell_named(generate_faults(subject, {}), {"all of queue", column::kPower});
+  EXPECT_EQ(cell.omission, kNeedsVirtualTime);
+  EXPECT_TRUE(cell.applies);
+}
+
+TEST(Generator, all_brokers_go_down_together_but_never_lose_power_together) {
+  const SearchSubject subject = transactional_subject();
+  const FaultSet set = generate_faults(subject, {.virtual_time = true});
+  EXPECT_TRUE(trial_named(set.trials, "every broker is down for 20s").shape.own_brokers);
+  EXPECT_FALSE(cell_named(set, {"all brokers", column::kPower}).applies);
+  EXPECT_EQ(trial_named(set.trials, "broker-1 loses power between steps").shape.brokers, 3U);
+  for (const Trial& trial : set.trials) EXPECT_EQ(complaint_about(subject, trial), "") << trial.description;
+}
+
+TEST(Generator, costly_runs_get_one_standard_fault_for_each_cell) {
+  const FaultSet set = generate_faults(generator_subjects().back(), {});
+  std::set<CellName> cells;
+  for (const Trial& trial : set.trials) EXPECT_TRUE(!trial.standard || cells.insert(trial.cell).second);
+  for (const Trial& trial : set.trials)
+    EXPECT_TRUE(cells.contains(trial.cell) || trial.cell.kind == column::kPause || trial.cell.kind == column::kStop);
+  EXPECT_LT(set.whole, set.trials.size() * 2 / 3);
+}
+
+TEST(Generator, shards_share_out_whole_cells) {
+  const FaultSet set = generate_faults(transactional_subject(), {});
+  std::map<CellName, uint32_t> owners;
+  size_t sum = 0;
+  for (uint32_t shard = 1; shard <= 4; ++shard) {
+    const FaultSet own = shard_of(set, shard, 4);
+    sum += own.trials.size();
+    EXPECT_LT(own.trials.size(), set.trials.size() / 3);
+    for (const Trial& trial : own.trials) EXPECT_EQ(owners.try_emplace(trial.cell, shard).first->second, shard);
+  }
+  EXPECT_EQ(sum, set.trials.size());
+}
+
+class QuickAgenda : public testing::Test {
+ protected:
+  QuickAgenda() {
+    for (size_t i = 0; i < agenda_.generated_count(); ++i) {
+      if (!agenda_.trials()[i].standard) continue;
+      agenda_.conclude(i, FaultState::kPassed, "");
+      if (agenda_.trials()[i].cell == CellName{"write, worker to brokers", column::kBriefError}) write_error_ = i;
+    }
+  }
+
+  scenarios::SuiteResult suite() const {
+    scenarios::SuiteResult made{.scenarios = {{.conclusion = scenarios::ScenarioResult::Conclusion::kPassed}},
+                                .real_searches = {agenda_.summary()}};
+    made.real_searches.front().quick = true;
+    scenarios::add_search_doubts(made);
+    return made;
+  }
+
+  SearchSubject subject_ = transactional_subject();
+  Agenda agenda_{generate_faults(subject_, {}, SearchDepth::kQuick), subject_.profile, 1};
+  size_t write_error_ = 0;
+};
+
+TEST_F(QuickAgenda, a_fault_without_effect_is_replaced_by_another_of_its_cell) {
+  agenda_.conclude(write_error_, FaultState::kNoEffect, "it hit nothing");
+  const size_t substitute = agenda_.find_substitute(write_error_).value_or(write_error_);
+  ASSERT_NE(substitute, write_error_);
+  EXPECT_FALSE(agenda_.find_substitute(write_error_));
+  agenda_.conclude(substitute, FaultState::kPassed, "");
+  EXPECT_EQ(suite().scenarios.front().reasons, std::vector<std::string>());
+}
+
+TEST_F(QuickAgenda, a_cell_whose_faults_all_miss_its_traffic_is_no_pass) {
+  for (std::optional<size_t> next = write_error_; next; next = agenda_.find_substitute(*next))
+    agenda_.conclude(*next, FaultState::kNoEffect, "it hit nothing");
+  const scenarios::ScenarioResult result = suite().scenarios.front();
+  EXPECT_EQ(result.conclusion, scenarios::ScenarioResult::Conclusion::kInconclusive);
+  EXPECT_NE(result.reasons.at(0).find("write, worker to brokers"), std::string::npos);
+}
+
+TEST_F(QuickAgenda, the_report_has_each_cell_and_each_reason_once) {
+  const scenarios::SuiteResult result = suite();
+  const reports::CoverageTables coverage = reports::coverage_tables(result.real_searches.front());
+  ASSERT_EQ(coverage.tables.size(), 3U);
+  EXPECT_EQ(coverage.tables.front().rows.front().back(), "a");
+  EXPECT_EQ(std::ranges::count(coverage.legend, "a not tried: it needs --deterministic"), 1);
+  EXPECT_EQ(reports::quick_remark(result), "quick: " + std::to_string(agenda_.standard_count()) + " of " +
+                                               std::to_string(agenda_.generated_count()) + " faults");
+}
+
+}  // namespace
+}  // namespace wavetank::real

@@ -1,0 +1,76 @@
+// A transactional consumer with a database, as the search knows it.
+#pragma once
+
+#include <algorithm>
+#include <string>
+#include <vector>
+
+#include "real/job/experiment.h"
+#include "real/search/generator.h"
+#include "scenarios/text/reader.h"
+#include "systems/built_in.h"
+
+namespace wavetank::real {
+
+inline scenarios::ReadResult read_job(const std::string& text) {
+  return scenarios::read_scenario_text(systems::built_in_systems(), "job.yaml", text);
+}
+
+inline constexpr const char* kSearchedJob = R"(version: 1
+name: orders
+system: kafka-consumer
+cluster: {workers: {count: 1}}
+job: {sources: {orders: {partitions: 4}}, sinks: {shipments: {from: orders}}}
+workload: {rate: 20/s, duration: 8s}
+real: {worker: {command: [app]}, database: {command: [db]}}
+)";
+
+/// Eight seconds with one input record in each, which takes three requests to the database.
+inline Record transactional_record(const char* acks) {
+  Record record{{.nodes = {{"worker-1", "worker"}, {"broker-1", "broker"}, {"database-1", "database"}}}};
+  const auto ask = [&](Time at, const std::string& api) {
+    record.exchanges.push_back({.at = at,
+                                .client = 0,
+                                .server = 1,
+                                .api = api,
+                                .version = 9,
+                                .decoded = true,
+                                .transaction = "t",
+                                .fields = {{"Acks", api == "Produce" ? acks : ""}}});
+  };
+  for (const char* api : {"JoinGroup", "SyncGroup", "OffsetFetch", "ListOffsets"}) ask(Time{} - 1_s, api);
+  for (Time at; at < Time{} + 8_s; at += 1_s) {
+    record.input.push_back({.topic = "orders"});
+    for (const char* api : {"EndTxn", "TxnOffsetCommit", "Produce", "Fetch", "Heartbeat"}) ask(at, api);
+    for (int message = 0; message < 6; ++message)
+      record.exchanges.push_back({.at = at, .client = 0, .server = 2, .api = "service", .reply = message % 2 == 1});
+  }
+  record.ending.input_ended = Time{} + 8_s;
+  return record;
+}
+
+inline SearchSubject transactional_subject(const char* acks = "-1") {
+  SearchSubject subject{read_job(kSearchedJob).scenario.value_or(scenarios::Scenario()),
+                        profile_of(transactional_record(acks), {}, 45_s)};
+  subject.profile.in_group = true;
+  subject.profile.rate = 20;
+  subject.profile.transaction_timeout = 60_s;
+  subject.profile.first_commit = 1_s;
+  return completed(subject);
+}
+
+inline std::vector<Trial> trials_of(const SearchSubject& subject) { return generate_faults(subject, {}).trials; }
+
+inline Trial trial_named(const std::vector<Trial>& trials, const std::string& description) {
+  return trials.at(static_cast<size_t>(std::ranges::find(trials, description, &Trial::description) - trials.begin()));
+}
+
+/// Why the reproducer of the trial would not read back or run; "" if it would.
+inline std::string complaint_about(const SearchSubject& subject, const Trial& trial) {
+  const scenarios::ReadResult read = read_job(scenarios::write_scenario(scenario_with(subject, trial, 10_s)));
+  if (!read.scenario) return read.problems.front().message;
+  const std::vector<scenarios::Problem> problems = job_experiment(*read.scenario)->problems(true);
+  return problems.empty() ? "" : problems.front().message;
+}
+
+}  // namespace wavetank::real
