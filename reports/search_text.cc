@@ -28,14 +28,23 @@ using SearchState = SearchedFault::State;
 constexpr size_t kFewFaults = 20;
 constexpr size_t kListedExits = 5;
 
-/// The first column has `width`, so that several tables line up.
+/// The first column has `width`, so that several tables line up. The name of any other is broken at its first space.
 std::string search_table_text(const Details::Table& table, size_t width, const Ink& ink) {
+  std::vector<std::string> upper(table.columns.size());
+  std::vector<std::string> lower = table.columns;
+  for (size_t i = 1; i < lower.size(); ++i)
+    if (const size_t space = lower[i].find(' '); space != std::string::npos) {
+      upper[i] = lower[i].substr(0, space);
+      lower[i].erase(0, space + 1);
+    }
   const auto line = [&](const std::vector<std::string>& cells) {
     std::string text = fmt::format("  {:<{}}", cells.front(), width);
-    for (size_t i = 1; i < cells.size(); ++i) text += fmt::format("  {:^{}}", cells[i], table.columns[i].size());
+    for (size_t i = 1; i < cells.size(); ++i)
+      text += fmt::format("  {:^{}}", cells[i], std::max(upper[i].size(), lower[i].size()));
     return escape::terminal(text.substr(0, text.find_last_not_of(' ') + 1));
   };
-  std::string text = ink.faint(line(table.columns)) + "\n";
+  std::string text = line(upper).empty() ? "" : ink.faint(line(upper)) + "\n";
+  text += ink.faint(line(lower)) + "\n";
   for (const std::vector<std::string>& row : table.rows) text += line(row) + "\n";
   return text;
 }

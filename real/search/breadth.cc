@@ -39,7 +39,7 @@ class QuickSet {
       if (trials_[i].rank == kFirst) take(i);
     while (const std::optional<size_t> next = widest()) take(*next);
     for (size_t i = 0; i < trials_.size() && chosen_.size() < kQuickTrials; ++i)
-      if (!is_slow(trials_[i])) take(i);
+      if (!is_slow(trials_[i]) && !trials_[i].shape.own_brokers) take(i);
     return chosen_;
   }
 

@@ -20,6 +20,7 @@ constexpr Duration kOutageBeyondRetries = 20_s;
 /// Nothing shows which member of a service leads, so each of so many is hit in turn.
 constexpr uint32_t kMostMembersHit = 3;
 constexpr uint32_t kReplicatedBrokers = 3;
+constexpr int kPowerFailuresOfCluster = 3;
 
 /// Some nodes of a role, as one row of the table.
 struct NodeTarget {
@@ -46,8 +47,11 @@ class NodeFaults {
       for (uint32_t number = 1; one.row != all.row && number <= members_hit(); ++number)
         add_server_signals(member(number));
     }
-    add_disk_faults(all);
-    if (one.row != all.row) add_disk_faults(one);
+    add_power_failures(all);
+    add_disk_errors(all);
+    if (one.row == all.row) return;
+    add_power_failures(one);
+    add_disk_errors(one);
   }
 
  private:
@@ -210,39 +214,49 @@ class NodeFaults {
         .has_traffic = target.all && has_traffic();
   }
 
-  /// A write is most exposed just after the commit that relies on it, so the power also fails there.
-  void add_disk_faults(const NodeTarget& target) const {
-    const Profile& profile = maker_.profile;
-    const auto add_power = [&](const std::string& description, const faults::Trigger& trigger, const std::string& nodes,
-                               Rank rank) {
-      add(target, column::kPower,
-          {fault_group::kDisks, description, {on_nodes("power", trigger, "power_off", nodes, 1_s)}, rank});
-    };
+  /// Many servers refuse writes after a disk error until an operator restarts them, so the plan does that.
+  void add_disk_errors(const NodeTarget& target) const {
     // A sink may write only when it commits.
-    const Duration lasting = 1_s * (std::min(profile.commit_period(), 60_s) / 1_s + 3);
+    const Duration lasting = 1_s * (std::min(maker_.profile.commit_period(), 60_s) / 1_s + 3);
     const auto add_errors = [&](const std::string& what, const char* operation, const char* reason) {
       const std::vector<Setting> settings{{"nodes", {target.nodes}}, {"operation", {operation}}, {"reason", {reason}}};
-      add(target, column::kDisk,
-          {fault_group::kDisks,
-           fmt::format("{} for {}", what, format_option(lasting)),
-           {{"disk", {.at = kLead}, "fail_disk", settings, lasting}}});
+      Trial& trial = add(target, column::kDisk,
+                         {fault_group::kDisks,
+                          fmt::format("{} for {}", what, format_option(lasting)),
+                          {{"disk", {.at = kLead}, "fail_disk", settings, lasting}}});
+      if (is(Kind::kService))
+        trial.faults.push_back(on_nodes("restart", after_start_of("disk", lasting), "kill", target.nodes, 1_s));
     };
     add_errors(fmt::format("the disk of {} is full", target.subject), "append", "full");
     if (role_.syncs && is(Kind::kProgram))
       add_errors(fmt::format("each sync of {} fails", target.subject), "sync", "io");
+  }
 
-    const Rank rank = target.all && !is(Kind::kCoordinator) ? (role_.syncs ? kLikely : kFirst) : kSteady;
-    const Profile::Step* const commit = profile.commit();
-    if (commit != nullptr && !commit->reply.empty()) {
+  /// A write is most exposed just after the commit that relies on it, so the power also fails there.
+  void add_power_failures(const NodeTarget& target) const {
+    const auto add_power = [&](const std::string& description, const faults::Trigger& trigger, const std::string& nodes,
+                               Rank rank) -> Trial& {
+      return add(target, column::kPower,
+                 {fault_group::kDisks, description, {on_nodes("power", trigger, "power_off", nodes, 1_s)}, rank});
+    };
+    const bool likely = target.all && (is(Kind::kService) || !role_.syncs);
+    const Rank rank = likely ? kFirst : kLikely;
+    const Profile::Step* const commit = maker_.profile.commit();
+    if (target.all && commit != nullptr && !commit->reply.empty()) {
       faults::Trigger committed = step_trigger(commit->reply, "", is(Kind::kProgram) ? selector_of(role_.name) : "");
       committed.since = kLead;
-      if (target.all) add_power(target.subject + " loses power after a commit", committed, target.nodes, rank);
-      if (target.all && is(Kind::kProgram))
+      add_power(target.subject + " loses power after a commit", committed, target.nodes, rank);
+      if (is(Kind::kProgram))
         add_power(fmt::format("one {} loses power after its commit",
                               role_.name == "worker" ? "worker" : "instance of " + role_.name),
                   committed, "here", kSteady);
     }
-    add_power(target.subject + " loses power between steps", {.at = kBetweenSteps}, target.nodes, rank);
+    Trial& trial = add_power(target.subject + " loses power between steps", {.at = kBetweenSteps}, target.nodes, rank);
+    // A disk may keep what was not synced, and one member that does so saves its whole cluster.
+    for (int number = 1; target.all && is(Kind::kService) && role_.count > 1 && number < kPowerFailuresOfCluster;
+         ++number)
+      trial.faults.push_back(on_nodes(fmt::format("power-{}", number + 1), {.at = kBetweenSteps + kFailover * number},
+                                      "power_off", target.nodes, 1_s));
   }
 
   const SearchSubject& subject_;

@@ -62,11 +62,22 @@ class WholeSearchTest(unittest.TestCase):
     def test_a_correct_application_passes_the_whole_standard_set(self):
         (search,) = self.search(0)["real_searches"]
         self.assertGreater(len(search["faults"]), 80)
-        self.assertEqual([fault for fault in search["faults"] if fault["state"] != "passed"], [])
+        # The stand-in's brokers do not talk to each other, so one without a client has no link to cut.
+        self.assertLessEqual({(fault["description"], fault["state"]) for fault in search["faults"]
+                              if fault["state"] != "passed"}, {("broker-1 is cut off for 11s", "no_effect")})
+        self.assertRegex(self.text, r"all brokers +✓ +✓ +✓ +✓ +b +a\n")
         self.assertRegex(str(search["limits"]), "need --deterministic: a worker is paused at a write for 2min")
         self.assertIn("{guarantee: at_least_once, identity: [id], updates: false}",
                       (self.folder / "wavetank-test.yaml").read_text())
         self.assertIn("Contract of copies: at least once", self.text)
+
+    def test_a_quick_search_says_so_and_finds_an_early_commit(self):
+        words = "test", "copier.yaml", "--quick", "-j", "2", "--set", "inputs.orders.rate=2/s"
+        (search,) = self.wavetank(0, *words)["real_searches"]
+        self.assertIn(f"PASSED (quick: {len(search['faults'])} of {search['whole_set']} faults)", self.text)
+        self.assertLess(len(search["faults"]) * 4, search["whole_set"])
+        self.assertIn("every broker is down for 20s", str(search["faults"]))
+        self.wavetank(1, *words, "--set", "workers.command=[copier, --commit-first]")
 
     def test_an_early_commit_is_found_and_its_reproducer_fails_until_the_application_is_fixed(self):
         run = self.search(1, "--commit-first")["runs"][-1]
