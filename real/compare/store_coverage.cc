@@ -10,6 +10,7 @@
 #include <set>
 
 #include "real/cause/story.h"
+#include "real/record/steps.h"
 #include "verify/sources/database.h"
 
 namespace wavetank::real {
@@ -58,6 +59,32 @@ std::vector<std::string> readers_of_service(const ServiceSpec& service, const Ap
   return guessed ? possible : named;
 }
 
+/// Whether `server` only hands each request to the service, in one message, and another program takes it from there. A
+/// request then has no parts: the service either holds it and passes it on, or does not.
+bool is_queue_of(const Record& record, const std::string& service, NodeId server) {
+  const std::vector<RecordedNode>& nodes = record.header.nodes;
+  const std::string& role = nodes[server].role;
+  const auto calls_another = [&](const Exchange& each) {
+    return each.at >= Time{} && nodes[each.client].role == role && each.server < nodes.size() &&
+           nodes[each.server].role != service;
+  };
+  if (std::ranges::any_of(record.exchanges, calls_another)) return false;
+  std::map<uint32_t, size_t> writes;  // by input
+  std::set<uint32_t> passed_on;
+  for (const InputStep& step : steps_of(record)) {
+    if (nodes[step.server].role != service) continue;
+    const RecordedNode& client = nodes[step.node];
+    for (const uint32_t input : step.inputs) {
+      if (step.kind == InputStep::Kind::kWrite && client.role == role) ++writes[input];
+      if (step.kind == InputStep::Kind::kDeliver && client.is_program() && client.role != role) passed_on.insert(input);
+    }
+  }
+  // A fault can make the server repeat a message, or lose it.
+  const auto plain = std::ranges::count_if(
+      writes, [&](const auto& entry) { return entry.second == 1 && passed_on.contains(entry.first); });
+  return plain * 2 > std::ssize(writes);
+}
+
 }  // namespace
 
 StoreCoverage store_coverage(const ApplicationSpec& spec, const Record& record) {
@@ -75,9 +102,11 @@ StoreCoverage store_coverage(const ApplicationSpec& spec, const Record& record) 
     parts.push_back(readers.empty() ? "to " + store->name
                                     : fmt::format("to {} outside `{}`", store->name, fmt::join(readers, "` and `")));
     if (!readers.empty() || spec.output(store->name).guarantee == "none") continue;
+    std::set<NodeId> examined;
     for (const InputEntry& each : record.input)
       if (coverage.doubt.empty() && each.request && each.acknowledged == Time::never() &&
-          callers[store->name].contains(each.request->server))
+          callers[store->name].contains(each.request->server) && examined.insert(each.request->server).second &&
+          !is_queue_of(record, store->name, each.request->server))
         coverage.doubt = fmt::format(
             "{0} failed, and may have left a part of its results in {1}, which no output reads by its name or port. "
             "List its table under `outputs`, or `{1}: {{guarantee: none}}` if it holds no results",

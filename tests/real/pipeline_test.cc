@@ -44,6 +44,8 @@ Record outbox_record() {
   ask(2, 0, "Produce", "placed");
   ask(3, 0, "Produce", "paid");
   ask(3, 0, "Fetch", "placed");
+  ask(2, 1, "service", "");
+  record.exchanges.back().reply = true;
   return record;
 }
 

@@ -3,6 +3,7 @@
 
 #include <gtest/gtest.h>
 
+#include "real/compare/store_coverage.h"
 #include "real/record/steps.h"
 #include "real/search/generator.h"
 #include "real/search/outages.h"
@@ -64,6 +65,25 @@ TEST(WithoutKafka, the_search_has_faults_on_the_service_and_none_on_brokers) {
   EXPECT_EQ(std::ranges::count(trials, "queue is down for 3s", &Trial::description), 1);
   for (const std::vector<Trial>& set : {trials, outage_trials(subject, 600_s)})
     for (const Trial& trial : set) EXPECT_EQ(trial.description.find("broker"), std::string::npos) << trial.description;
+}
+
+TEST(WithoutKafka, a_failed_request_can_leave_a_part_in_a_store_but_not_in_a_queue) {
+  const scenarios::Scenario scenario = read_queue_scenario({}).scenario.value_or(scenarios::Scenario());
+  const auto doubt = [&](int writes, bool passed_on, bool also_elsewhere) {
+    Record record{{.nodes = {{"worker-1", "worker"}, {"queue-1", "queue"}, {"tasks-1", "tasks", false, true}}}};
+    record.input = {{.topic = "orders", .acknowledged = Time{}, .request = InputRequest{1, 0}},
+                    {.topic = "orders", .request = InputRequest{2, 0}}};
+    const std::string api(kServiceApi);
+    for (int i = 0; i < writes; ++i) record.exchanges.push_back({.client = 0, .server = 1, .api = api, .inputs = {0}});
+    if (passed_on)
+      record.exchanges.push_back({.client = 2, .server = 1, .connection = 1, .api = api, .reply = true, .inputs = {0}});
+    if (also_elsewhere) record.exchanges.push_back({.client = 0, .server = 2, .connection = 2, .api = api});
+    return store_coverage(*application_of(scenario), record).doubt;
+  };
+  EXPECT_EQ(doubt(1, true, false), "");
+  EXPECT_NE(doubt(2, true, false), "");
+  EXPECT_NE(doubt(1, false, false), "");
+  EXPECT_NE(doubt(1, true, true), "");
 }
 
 TEST(WithoutKafka, it_is_proposed_only_if_nothing_has_called_a_broker) {
