@@ -2,17 +2,15 @@
 #include "real/record/file.h"
 
 #include <fmt/format.h>
-#include <zlib.h>
 
 #include <algorithm>
-#include <array>
 #include <filesystem>
-#include <memory>
 
 #include "env/escape.h"
 #include "env/limits.h"
 #include "io/output_file.h"
 #include "real/record/colours.h"
+#include "real/record/gzip_file.h"
 #include "reports/described_json.h"
 #include "reports/json_schema.h"
 #include "verify/sources/base64.h"
@@ -133,41 +131,6 @@ class RecordParser {
   bool began_ = false;
   bool ended_ = false;
 };
-
-std::string gzipped(std::string_view text) {
-  constexpr int kGzipWindow = 15 + 16;
-  constexpr size_t kPiece = 1 << 20;
-  z_stream stream{};
-  deflateInit2(&stream, Z_DEFAULT_COMPRESSION, Z_DEFLATED, kGzipWindow, 8, Z_DEFAULT_STRATEGY);
-  std::string packed;
-  std::vector<Bytef> buffer(kPiece);
-  for (int status = Z_OK; status != Z_STREAM_END;) {
-    stream.next_in = reinterpret_cast<Bytef*>(const_cast<char*>(text.data()));
-    const size_t offered = stream.avail_in = std::min(text.size(), kPiece);
-    stream.next_out = buffer.data();
-    stream.avail_out = kPiece;
-    status = deflate(&stream, offered == text.size() ? Z_FINISH : Z_NO_FLUSH);
-    text.remove_prefix(offered - stream.avail_in);
-    packed.append(reinterpret_cast<const char*>(buffer.data()), kPiece - stream.avail_out);
-  }
-  deflateEnd(&stream);
-  return packed;
-}
-
-/// At least `most` bytes if the file has them. zlib passes an uncompressed file through.
-Result<std::string> unpacked_file(const std::string& path, uint64_t most) {
-  const std::unique_ptr<gzFile_s, int (*)(gzFile)> file(gzopen(path.c_str(), "rbe"), gzclose);
-  if (!file) return make_error(ErrorCode::kInvalid, "cannot read the file");
-  std::string text;
-  std::array<char, 1 << 16> buffer;
-  while (text.size() < most) {
-    const int size = gzread(file.get(), buffer.data(), buffer.size());
-    if (size < 0) return make_error(ErrorCode::kCorrupt, "the compressed data is damaged");
-    if (size == 0) break;
-    text.append(buffer.data(), static_cast<size_t>(size));
-  }
-  return text;
-}
 
 }  // namespace
 
