@@ -74,6 +74,7 @@ struct RealRequest {
   std::string keep;
   std::string calibrate;
   std::string resume;
+  std::string reference;
   bool quick = false;
   std::string budget;  ///< "": the default, which depends on the scenario
   std::string longest_error = "60s";

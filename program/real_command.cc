@@ -183,6 +183,8 @@ void add_real_options(CLI::App& command, Request& request, std::vector<CLI::Opti
   if (command.get_name() == "explore" || command.get_name() == "test") {
     add("--resume", "FILE", own.resume,
         "Keep the search's progress in this file, and skip the faults that passed before");
+    add("--reference", "FILE", own.reference,
+        "Keep the fault-free runs in this file, so that a later test or another shard needs only one");
     add("--longest-error", "TIME", own.longest_error, "Let an error or a delay last up to this long (default: 60s)");
     add("--longest-outage", "TIME", own.longest_outage,
         "The longest outage to survive, which a search in virtual time tries (default: 20min; 0s: none)");
