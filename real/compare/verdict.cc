@@ -15,6 +15,7 @@
 #include "real/compare/failed_requests.h"
 #include "real/compare/other_readings.h"
 #include "real/compare/rulings.h"
+#include "real/compare/shifted_offsets.h"
 #include "real/compare/sight.h"
 #include "real/compare/stalled_output.h"
 #include "real/compare/store_coverage.h"
@@ -140,6 +141,7 @@ class Verdicts {
       ruling.weight = Ruling::Weight::kDoubt;
       ruling.doubt = doubt;
     }
+    doubt_shifted_offsets(record_, output, found, rulings);
     return rulings;
   }
 
