@@ -8,6 +8,7 @@
 #include <fstream>
 
 #include "real/application/duplicated_input.h"
+#include "real/application/pace.h"
 #include "real/compare/awaited_results.h"
 #include "real/compare/hops.h"
 #include "real/compare/verdict.h"
@@ -190,6 +191,7 @@ class ApplicationExperiment final : public Experiment {
       if (service.http) outputs.insert(outputs.end() - stores, http_endpoint(site, role));
       if (service.schema_registry) outputs.insert(outputs.begin(), registry_service(site, role, spec_));
     }
+    if (run_.longest_work > 0_s) outputs.push_back(watch_pace(site, run_.longest_work));
     if (spec_.flink.given()) outputs.push_back(flink_control(site, spec_.flink));
     return outputs;
   }

@@ -23,6 +23,7 @@ struct ApplicationRun {
   std::vector<Stream> hops = {};          ///< as Record::hops, of the first run without faults
   std::set<std::string> passive = {};     ///< the programs that fetched nothing in that run
   std::vector<ControlRun> controls = {};  ///< what the burst has shown
+  Duration longest_work = {};             ///< as for watch_pace(); 0s: the application may take any time
 };
 
 /// `scenario` must be an application's. It and `run` must outlive the experiment.
