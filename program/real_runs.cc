@@ -224,6 +224,9 @@ void RealRuns::use_virtual_time(bool wanted) {
 void RealRuns::use_learning(real::Learning learning) {
   learning_ = std::move(learning);
   options_.strict = learning_.strict;
+  // One of these runs may come from a kept reference.
+  for (const scenarios::RunResult& result : learning_.results)
+    if (result.real) std::ranges::copy(result.real->unknown_calls, std::back_inserter(options_.usual_calls));
 }
 
 std::unique_ptr<real::Experiment> RealRuns::experiment(const scenarios::Scenario& scenario) const {
@@ -235,7 +238,8 @@ Result<real::Record> RealRuns::record_of(const scenarios::RunResult& run) const 
 scenarios::RunResult RealRuns::run_one(const scenarios::Scenario& scenario, uint64_t seed,
                                        const RealBatch& batch) const {
   real::ApplicationRun own = learning_.run;
-  own.reordered = batch.input_of(seed) == InputVariant::kReordered;
+  own.reordered = batch.input_of(seed) == real::InputVariant::kReordered;
+  own.longest_work = batch.longest_work;
   const std::unique_ptr<real::Experiment> experiment = experiment_of(scenario, own);
   // Shrinking makes up plans that real processes may not be able to carry out.
   if (const std::vector<scenarios::Problem> problems = experiment->problems(options_.isolated); !problems.empty())
@@ -243,7 +247,9 @@ scenarios::RunResult RealRuns::run_one(const scenarios::Scenario& scenario, uint
   real::RealOptions options = options_;
   options.parallel_runs =
       static_cast<uint32_t>(std::clamp<size_t>(batch.scenarios.size() * batch.seeds.size(), 1, jobs_for(batch)));
-  options.burst = batch.input_of(seed) == InputVariant::kBurst;
+  options.burst = batch.input_of(seed) == real::InputVariant::kBurst;
+  if (batch.archives != nullptr && seed == batch.seeds.front())
+    options.platform = batch.archives->observing(options.platform);
   options.minimal_environment = scenario.reproduces.environment == "minimal";
   const std::string title = escape::terminal(fmt::format("{}, seed {}", scenario.name, seed));
   ::dprintf(terminal_.number(), "real run: %s%s\n", title.c_str(),
@@ -380,6 +386,7 @@ void RealRuns::keep_failure(const scenarios::Scenario& scenario, scenarios::RunR
   run.reproducer = failures_.keep(scenario, run, origin, tested ? FailureFolder::Reproduce(test_command) : nullptr);
   if (!origin.empty()) run.command = origin;
   if (run.reproducer.empty()) return;
+  if (on_reproducer_) on_reproducer_(run.reproducer, scenario);
   if (tested)
     run.command = test_command(run.reproducer);
   else if (!origin.empty())

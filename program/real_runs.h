@@ -1,6 +1,7 @@
 // RealRuns: real runs in the suite that simulations use, with their records, reproducers and report.
 #pragma once
 
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -10,17 +11,13 @@
 #include "cli/failure_folder.h"
 #include "real/application/learning.h"
 #include "real/record/spool.h"
+#include "real/reference/fault_free_runs.h"
+#include "real/run/class_archives.h"
 #include "real/run/real_run.h"
 #include "scenarios/suite/suite.h"
 #include "verify/sources/descriptor.h"
 
 namespace wavetank::cli {
-
-enum class InputVariant : uint8_t {
-  kAsGiven,
-  kReordered,  ///< the partitions are interleaved differently
-  kBurst,      ///< the second half is sent at once
-};
 
 struct RealBatch {
   std::vector<scenarios::Scenario> scenarios;
@@ -30,14 +27,16 @@ struct RealBatch {
   std::string origin = {};
   bool preparatory = false;  ///< every shard needs these runs and their records, so none is left out
   /// By seed. The runs of a batch that has any go at once, unless `-j` limits them.
-  std::map<uint64_t, InputVariant> inputs = {};
+  std::map<uint64_t, real::InputVariant> inputs = {};
   uint64_t max_fail = 0;
   /// With it, no run starts that would end after `--budget` if it took this long.
   std::optional<Duration> usual_run = {};
-  bool checked = true;  ///< --check-determinism applies to it
+  bool checked = true;                            ///< --check-determinism applies to it
+  Duration longest_work = {};                     ///< as in real::ApplicationRun
+  const real::ClassArchives* archives = nullptr;  ///< not null: they observe the JVMs of the first run
 
-  InputVariant input_of(uint64_t seed) const {
-    return inputs.contains(seed) ? inputs.at(seed) : InputVariant::kAsGiven;
+  real::InputVariant input_of(uint64_t seed) const {
+    return inputs.contains(seed) ? inputs.at(seed) : real::InputVariant::kAsGiven;
   }
 };
 
@@ -58,6 +57,10 @@ class RealRuns {
   void keep_failure(const scenarios::Scenario& scenario, scenarios::RunResult& run, const std::string& origin,
                     const real::Record* record);
 
+  /// Gets the path and the scenario of each reproducer from now on. May be null.
+  using ReproducerListener = std::function<void(const std::string&, const scenarios::Scenario&)>;
+  void on_reproducer(ReproducerListener listener) { on_reproducer_ = std::move(listener); }
+
   /// Starts the budget of one scenario's test. From then on, brokers start from a prepared state, and the requests to
   /// all services are seen.
   void begin_test();
@@ -65,6 +68,8 @@ class RealRuns {
   void use_virtual_time(bool wanted);
   /// Whether the next runs in wall time pass their brokers on to later ones.
   void keep_brokers(bool keep);
+  /// Until the next keep_brokers(), the programs' JVMs start from these archives.
+  void share_classes(const real::ClassArchives& archives) { options_.platform = archives.sharing(options_.platform); }
   Time test_began() const { return test_began_; }
   Duration budget() const { return budget_; }
   Duration longest_error() const { return longest_error_; }
@@ -91,6 +96,7 @@ class RealRuns {
   real::RealOptions options_;
   real::Learning learning_;
   FailureFolder failures_;
+  ReproducerListener on_reproducer_;
   std::optional<scenarios::SuiteResult> baseline_;
   real::Spool spool_;
   verify::Descriptor terminal_;  // standard error, which a run's own process does not inherit

@@ -1,23 +1,26 @@
-// The runs without faults must work off the whole input, so a slow application or a low rate limits it.
+// The runs without faults must work off the whole input, so a low rate limits it.
 #include "real/search/enough_input.h"
 
 #include <algorithm>
 #include <cmath>
 
+#include "real/compare/contract.h"
 #include "real/samples/sample.h"
 
 namespace wavetank::real {
 namespace {
 
-/// A campaign sends up to 8 records a second for three minutes. A single fault needs a few for each partition and
-/// second.
-constexpr double kRecordsOfCampaign = 1200;
-constexpr double kRecordsOfSingleFault = 200;
-constexpr double kLongestReferenceSeconds = 30;
-/// Less is not worth further runs without faults.
+/// A campaign sends up to 8 records a second for three minutes. Those of a quick search take half as long.
+constexpr uint64_t kRecordsOfCampaign = 1200;
+/// An input that is nearly long enough stays as the user gave it.
 constexpr double kLeastInputGrowth = 1.5;
-/// In a burst of fewer records, the application's latency hides its capacity.
-constexpr double kFewestRecordsForCapacity = 60;
+
+/// Such an output cannot be judged after a part of the input, so each fault gets a run of its own.
+bool states_aggregate(const OutputSpec& output) {
+  return output.updates == true || std::ranges::any_of(kRoleKeys, [&](const RoleKey& key) {
+           return key.role != ColumnRole::kExact && !(output.*key.columns).empty();
+         });
+}
 
 /// Of each sample that is repeated. It changes when an id outgrows its width.
 std::vector<size_t> longest_repeated_records(const ApplicationSpec& spec, const std::vector<Sample>& samples) {
@@ -32,9 +35,15 @@ std::vector<size_t> longest_repeated_records(const ApplicationSpec& spec, const 
 
 }  // namespace
 
-std::optional<scenarios::Scenario> with_enough_input(scenarios::Scenario scenario, const SearchSubject& subject) {
+InputNeeds input_needs(const ApplicationSpec& spec, bool quick) {
+  const uint64_t of_campaign = quick ? kRecordsOfCampaign / 2 : kRecordsOfCampaign;
+  return {.records = std::ranges::any_of(spec.outputs, states_aggregate) ? kRecordsOfSingleFault : of_campaign,
+          .longest = quick ? 20_s : 30_s};
+}
+
+std::optional<scenarios::Scenario> with_enough_input(scenarios::Scenario scenario, const InputNeeds& needs) {
   ApplicationSpec* const spec = application_of(scenario);
-  if (spec == nullptr || subject.keeps_rate) return std::nullopt;
+  if (spec == nullptr || spec->backlog) return std::nullopt;
   const std::vector<Sample> samples = read_input(*spec).value_or(std::vector<Sample>());
   double records = 0;
   double growth = kRecordsOfCampaign;
@@ -42,14 +51,12 @@ std::optional<scenarios::Scenario> with_enough_input(scenarios::Scenario scenari
     if (spec->inputs[i].unique.empty() || spec->inputs[i].preload) continue;
     records += static_cast<double>(samples[i].size());
     if (spec->inputs[i].rate)
-      growth = std::min(growth, kLongestReferenceSeconds * 1e9 / static_cast<double>(duration_of({samples[i]}).ns + 1));
+      growth = std::min(growth,
+                        static_cast<double>(needs.longest.ns) / static_cast<double>(duration_of({samples[i]}).ns + 1));
   }
   if (records == 0) return std::nullopt;
-  double wanted = subject.divisible && subject.profile.capacity > 0 ? kRecordsOfCampaign : kRecordsOfSingleFault;
-  if (subject.profile.capacity > 0)
-    wanted = std::min(wanted, std::max(subject.profile.capacity * kLongestReferenceSeconds, kFewestRecordsForCapacity));
+  growth = std::min(growth, static_cast<double>(needs.records) / records);
   // An id may have too few values for all that is wanted. It outgrows its width only if that allows hardly any input.
-  growth = std::min(growth, wanted / records);
   std::optional<scenarios::Scenario> with_wider_ids;
   while (growth >= kLeastInputGrowth && (!with_wider_ids || records * growth >= 2 * kRecordsOfSingleFault)) {
     for (size_t i = 0; i < samples.size(); ++i)

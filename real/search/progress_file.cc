@@ -42,6 +42,11 @@ bool is_code(const std::filesystem::path& file) {
          file.filename().string().find("-seed-") == std::string::npos;
 }
 
+/// A test uses only its own scenario, whose keys count by themselves.
+bool is_application_scenario(const std::filesystem::path& file) {
+  return file.extension() == ".yaml" && mentions("\n" + contents_of(file), "\nsystem: application");
+}
+
 /// Sums up the contents of files. Each counts once, although a class path names one folder with each of its jars.
 class CodeHash {
  public:
@@ -58,7 +63,7 @@ class CodeHash {
              each(path, std::filesystem::directory_options::skip_permission_denied, error),
          end;
          each != end; each.increment(error))
-      if (is_code(*each) && each->is_regular_file(error)) add_file(*each);
+      if (is_code(*each) && each->is_regular_file(error) && !is_application_scenario(*each)) add_file(*each);
   }
 
   /// What the words of a command name, and the code that a script among them names.
@@ -157,26 +162,30 @@ void add_libraries(const std::vector<RoleSetup>& roles, CodeHash& hash) {
 
 }  // namespace
 
-std::string fingerprint_of(const Experiment& experiment) {
-  scenarios::Scenario scenario = experiment.scenario();
+uint64_t hash_of_files(const Experiment& experiment) {
+  const std::vector<RoleSetup> roles = experiment.setup().roles;
   CodeHash hash;
-  add_libraries(experiment.setup().roles, hash);
-  if (ApplicationSpec* const spec = application_of(scenario)) {
-    spec->clients.clear();
-    spec->known_failures.clear();  // a fault with a known failure is tried again in each search
-    spec->settle = {};
-    for (InputSpec& input : spec->inputs) {
-      input.records = 0;  // a search chooses it by the measured capacity
-      hash.add(input.file);
-    }
-  }
-  for (const RoleSetup& role : experiment.setup().roles) {
+  add_libraries(roles, hash);
+  if (const ApplicationSpec* const spec = application_of(experiment.scenario()))
+    for (const InputSpec& input : spec->inputs) hash.add(input.file);
+  for (const RoleSetup& role : roles) {
     if (role.command.arguments.empty()) continue;
     hash.add(io::find_program(role.command.arguments.front()));
     hash.add_named(fmt::format(". {}", fmt::join(role.command.arguments, " ")), role.command.directory);
   }
+  return hash.sum();
+}
+
+std::string fingerprint_of(const Experiment& experiment) {
+  scenarios::Scenario scenario = experiment.scenario();
+  if (ApplicationSpec* const spec = application_of(scenario)) {
+    spec->clients.clear();
+    spec->known_failures.clear();  // a fault with a known failure is tried again in each search
+    spec->settle = {};
+    for (InputSpec& input : spec->inputs) input.records = 0;  // a slow application's depends on its measured pace
+  }
   const std::string text = scenarios::write_scenario(scenario, std::filesystem::absolute(scenario.path).parent_path());
-  return fmt::format("{:016x}", mix64(hash.sum() + hash_name(text)));
+  return fmt::format("{:016x}", mix64(hash_of_files(experiment) + hash_name(text)));
 }
 
 Result<ProgressFile> ProgressFile::read(const std::string& path) {

@@ -8,7 +8,9 @@
 
 namespace wavetank::real {
 
-/// Changes with the scenario, its samples, the programs and files that its commands name, and installed libraries.
+/// Changes with the samples, the programs and files that the scenario's commands name, and installed libraries.
+uint64_t hash_of_files(const Experiment& experiment);
+/// Changes with those files and with the scenario.
 std::string fingerprint_of(const Experiment& experiment);
 
 class ProgressFile {

@@ -208,18 +208,20 @@ TEST_F(SampleTest, a_mistake_has_its_line_and_its_cause) {
   EXPECT_TRUE(prints("has no timestamp", "a\n", {.keep_timestamps = true}));
 }
 
-TEST_F(SampleTest, the_search_repeats_a_sample_as_far_as_the_application_can_work_it_off) {
-  const auto records = [&](const InputSpec& input, double capacity) {
+TEST_F(SampleTest, the_search_repeats_a_sample_as_far_as_it_needs_and_the_rate_allows) {
+  const auto records = [&](const InputSpec& input, bool quick = false, const std::vector<OutputSpec>& outputs = {}) {
     scenarios::Scenario scenario(application_kind());
     application_of(scenario)->inputs = {saved("o-1\no-2\n", input)};
-    const auto longer = with_enough_input(scenario, {scenario, {.capacity = capacity}});
+    application_of(scenario)->outputs = outputs;
+    const auto longer = with_enough_input(scenario, input_needs(*application_of(scenario), quick));
     return longer ? application_of(*longer)->inputs.front().records : 0;
   };
-  EXPECT_EQ(records({.unique = "1"}, 500), 1200U);
-  EXPECT_EQ(records({.unique = "1"}, 10), 300U);
-  EXPECT_EQ(records({.unique = "1", .rate = Rate{18'000}}, 500), 150U);
-  EXPECT_EQ(records({.records = 1000, .unique = "1"}, 500), 0U);
-  EXPECT_EQ(records({}, 500), 0U);
+  EXPECT_EQ(records({.unique = "1"}), 1200U);
+  EXPECT_EQ(records({.unique = "1"}, /*quick=*/true), 600U);
+  EXPECT_EQ(records({.unique = "1"}, /*quick=*/false, {{.name = "totals", .sums = {"cents"}}}), 200U);
+  EXPECT_EQ(records({.unique = "1", .rate = Rate{18'000}}), 150U);
+  EXPECT_EQ(records({.records = 1000, .unique = "1"}), 0U);
+  EXPECT_EQ(records({}), 0U);
 }
 
 TEST_F(SampleTest, the_second_reference_interleaves_the_partitions_differently_and_keeps_the_order_of_each) {

@@ -6,8 +6,10 @@
 #include <fstream>
 #include <utility>
 
+#include "io/programs.h"
 #include "real/host/process.h"
 #include "real/kafka/servers.h"
+#include "wavetank/hash.h"
 
 namespace wavetank::real::stand_in {
 namespace {
@@ -275,9 +277,22 @@ class Copier final : public Program {
   }
 
   void poll() {
-    ask({{.api = "Fetch", .partitions = positions_}}, [this](const Packet& fetched) {
+    ask({{.api = "Fetch", .partitions = positions_}}, [this](Packet fetched) {
+      if (has("--slow-ms")) keep_first_records(fetched, kPollPeriod / 1_ms / std::stoll(value("--slow-ms", "")));
       ask(as_member("Heartbeat"), [this, fetched](const Packet&) { copy(fetched); });
     });
+  }
+
+  static void keep_first_records(Packet& fetched, int64_t count) {
+    fetched.records.resize(std::min(std::ssize(fetched.records), count));
+    for (PartitionEntry& each : fetched.exchange.partitions) count -= each.records = std::min(each.records, count);
+  }
+
+  std::string added_field(const StoredRecord& input) const {
+    const std::string text = value("--add", "");
+    if (text == "$OFFSET") return "h" + std::to_string(mix64(input.offset * 10 + input.partition + 1));
+    if (text == "$TIMING") return "c" + std::to_string(mix64(kafka_.appended + input.offset));
+    return text.starts_with('$') ? io::environment_variable(text.c_str() + 1) : text;
   }
 
   void copy(const Packet& fetched) {
@@ -289,10 +304,17 @@ class Copier final : public Program {
     }
     for (size_t i = 0; i < positions_.size(); ++i) positions_[i].offset += fetched.exchange.partitions[i].records;
     Packet first{{.api = "Produce", .fields = {{"Acks", "-1"}}}, fetched.records};
+    const std::string field = R"(,"added":")";
+    for (StoredRecord& each : first.records)
+      if (has("--add") && each.value) each.value->insert(each.value->size() - 1, field + added_field(each) + "\"");
     if (has("--distinct")) {
-      std::set<std::optional<std::string>> known;
-      for (const StoredRecord& each : kafka_.logs[{value("--to", "copies"), 0}]) known.insert(each.value);
-      std::erase_if(first.records, [&](const StoredRecord& each) { return !known.insert(each.value).second; });
+      const auto input_of = [&](const StoredRecord& each) {
+        const std::string text = each.value.value_or("");
+        return text.substr(0, text.find(field));
+      };
+      std::set<std::string> known;
+      for (const StoredRecord& each : kafka_.logs[{value("--to", "copies"), 0}]) known.insert(input_of(each));
+      std::erase_if(first.records, [&](const StoredRecord& each) { return !known.insert(input_of(each)).second; });
     }
     first.exchange.partitions = {
         {.topic = value("--to", "copies"), .partition = 0, .records = std::ssize(first.records)}};

@@ -15,6 +15,8 @@ namespace wavetank::real::stand_in {
 ///   --lose-when-idle loses records after five empty fetches, even without a fault
 /// `--lose-after-restart FILE` and `--lose-without-broker FILE` lose one batch if they can remove the file.
 /// `--stall-without-broker FILE` then idles for ever.
+/// With `--slow-ms N`, it takes so long for each record. `--add TEXT` adds a field to each result, in which `$OFFSET`
+/// is a hash of the input's offset, `$TIMING` one that depends on timing, and any other `$NAME` an inherited variable.
 /// `--from TOPIC` and `--to TOPIC` make it a part of a pipeline, and with `--distinct` it skips what its output has.
 class Programs final : public Processes {
  public:

@@ -1,0 +1,10 @@
+// What the fault-free runs of a Flink job do differently.
+#pragma once
+
+#include "real/reference/runtime.h"
+
+namespace wavetank::real {
+
+const Runtime& flink_runtime();
+
+}  // namespace wavetank::real

@@ -1,0 +1,45 @@
+// What the fault-free runs have shown, for the search and for the user.
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "real/application/without_kafka.h"
+#include "real/reference/fault_free_runs.h"
+#include "real/reference/runtime.h"
+
+namespace wavetank::real {
+
+SearchSubject subject_of(const FaultFreeOutcome& outcome, const Setup& setup) {
+  const Learning& learning = outcome.learning.value();
+  const FaultFreeRecords& records = outcome.records;
+  SearchSubject subject{
+      .scenario = without_faults_and_limits(outcome.scenario),
+      .profile = profile_of(records.steady.front(), records.burst && learning.any_rate ? *records.burst : Record(),
+                            setup.failure_timeout),
+      .divisible = learning.divisible,
+      .keeps_rate = !learning.any_rate};
+  for (const RoleSetup& role : setup.roles)
+    if (role.is_service()) subject.services.push_back(role.role);
+  subject.timeouts = client_timeouts(records.steady.front(), setup.roles);
+  return subject;
+}
+
+std::vector<std::string> findings_of(const FaultFreeOutcome& outcome) {
+  const ApplicationSpec* const spec = application_of(outcome.scenario);
+  const Record& first = outcome.records.steady.front();
+  std::vector<std::string> lines;
+  if (spec != nullptr) lines = runtime_of(outcome.scenario).describe(*spec, first);
+  for (const LearntOutput& output : outcome.learning.value().outputs)
+    lines.push_back(fmt::format("{}: {}", output.spec.name,
+                                output.doubt.empty() ? output.summary : "cannot be judged: " + output.doubt));
+  if (const std::set<std::string> internal = internal_topics(first); !internal.empty())
+    lines.push_back(fmt::format("not judged: {}", fmt::join(internal, ", ")));
+  for (const scenarios::ClientFact& fact : outcome.suite.runs.front().real.value_or(scenarios::RealRun()).clients)
+    lines.push_back(fmt::format("{}: {}", fact.name, fact.value));
+  for (std::string& line : lines) line.insert(0, "  ");
+  lines.insert(lines.begin(), "Without faults:");
+  if (std::string unused = spec != nullptr ? unused_kafka_remark(*spec, first) : ""; !unused.empty())
+    lines.push_back(std::move(unused));
+  return lines;
+}
+
+}  // namespace wavetank::real

@@ -1,0 +1,14 @@
+// The one place in which the fault-free runs ask which framework an application has.
+#include "real/reference/runtime.h"
+
+#include "real/flink/reference/runtime.h"
+
+namespace wavetank::real {
+
+const Runtime& runtime_of(const scenarios::Scenario& scenario) {
+  static const Runtime kPlain;
+  const ApplicationSpec* const spec = application_of(scenario);
+  return spec != nullptr && spec->flink.given() ? flink_runtime() : kPlain;
+}
+
+}  // namespace wavetank::real
