@@ -248,7 +248,7 @@ scenarios::RunResult RealRuns::run_one(const scenarios::Scenario& scenario, uint
   options.parallel_runs =
       static_cast<uint32_t>(std::clamp<size_t>(batch.scenarios.size() * batch.seeds.size(), 1, jobs_for(batch)));
   options.burst = batch.input_of(seed) == real::InputVariant::kBurst;
-  if (batch.archives != nullptr && seed == batch.seeds.front())
+  if (batch.archives != nullptr && seed == batch.seeds.back())
     options.platform = batch.archives->observing(options.platform);
   options.minimal_environment = scenario.reproduces.environment == "minimal";
   const std::string title = escape::terminal(fmt::format("{}, seed {}", scenario.name, seed));

@@ -148,6 +148,9 @@ class FaultFreeRuns {
     // The wait at the end of a run follows from this, and only the first run is the same with a kept reference.
     if (const Record& first = records_.steady.front(); !given_.reproduces.mode.empty())
       learning.run.commit_interval = std::max(Activity::replay(first).commit_interval(), polling_period(first));
+    // A short input can pass its burst by luck, and what the longer one has shown still holds.
+    if (needs_low_rate_) learning.any_rate = learning.divisible = false;
+    learning.run.controls.insert(learning.run.controls.end(), failed_controls_.begin(), failed_controls_.end());
     outcome_.learning = std::move(learning);
   }
 
@@ -214,11 +217,18 @@ class FaultFreeRuns {
       const auto never_started = [](const scenarios::RunResult& run) {
         return mentions(run.trouble, " is not ready after ");
       };
-      return std::ranges::none_of(suite_.runs, never_started) &&
-             shorten(kFewestRecords, "The application has failed with that much input");
+      if (std::ranges::any_of(suite_.runs, never_started)) return false;
+      if (!shorten(kFewestRecords, "The application has failed with that much input")) return false;
+      return needs_low_rate_ = true;
     }
-    if (std::ranges::any_of(outcome_.learning->outputs, [](const LearntOutput& each) { return !each.doubt.empty(); }))
-      return shorten(kFewestRecords, "An output cannot be judged with that much input");
+    std::vector<ControlRun> controls;
+    for (const LearntOutput& output : outcome_.learning->outputs)
+      if (!output.doubt.empty()) controls.push_back({ControlRun::Kind::kBurst, false, output.spec.name});
+    if (!controls.empty()) {
+      if (!shorten(kFewestRecords, "An output cannot be judged with that much input")) return false;
+      failed_controls_ = std::move(controls);
+      return needs_low_rate_ = true;
+    }
     if (outcome_.learning->divisible) return false;
     const Profile profile = subject_of(outcome_, Setup()).profile;
     return profile.capacity > 0 && profile.capacity < profile.rate &&
@@ -243,7 +253,7 @@ class FaultFreeRuns {
       outcome_.remark = "No fault was injected, because no output can be judged.\n";
     else if (std::ranges::any_of(records_.steady, drops_input))
       outcome_.remark = "No fault was injected, because the job drops late records without one.\n";
-    else if (!kept_)
+    else if (!kept_ && !needs_low_rate_)  // the records do not show that
       keeper_.save(needed_records_, records_);
   }
 
@@ -261,6 +271,8 @@ class FaultFreeRuns {
   std::string staleness_;               // why it does not
   InputVariant second_input_ = InputVariant::kReordered;
   bool adopted_settings_ = false;
+  bool needs_low_rate_ = false;              // as runs with a longer input have shown
+  std::vector<ControlRun> failed_controls_;  // the outputs that could not be judged in those runs
 };
 
 }  // namespace

@@ -12,15 +12,16 @@
 
 namespace wavetank::real {
 
-/// What a JVM's own log says of its start.
+/// What a JVM's own logs say of its start.
 struct JvmStart {
   std::string home;
-  std::string class_path;
+  std::vector<std::string> class_path;
   std::vector<std::string> options;  ///< those that decide whether an archive can be mapped
   std::vector<std::string> classes;  ///< as in a class list: "java/lang/Object"
 };
-/// Nothing if the log is of no known form, or if the JVM's options concern class sharing or change how classes load.
-std::optional<JvmStart> read_jvm_log(std::string_view log);
+/// From the files of -XX:LogFile and of -Xlog:class+load. Nothing if the first is of no known form, or if the JVM's
+/// options concern class sharing or change how classes load.
+std::optional<JvmStart> read_jvm_logs(std::string_view vm_log, std::string_view class_log);
 
 /// It works with any command, because each JVM reports itself. A program without a JVM, or whose archive cannot be made
 /// or used, starts as before. The archives live in a temporary folder, so no later test depends on them.
@@ -40,7 +41,7 @@ class ClassArchives {
   Platform sharing(Platform platform) const;
 
  private:
-  std::optional<JvmStart> start_of(const std::string& role) const;
+  std::string folder_of(const std::string& role) const;
 
   std::string folder_;                              // "": there are no archives
   std::map<std::string, std::string> directories_;  // by role, like the next

@@ -10,18 +10,17 @@
 namespace wavetank::real {
 namespace {
 
-std::string jvm_log_with(std::string_view options) {
-  return fmt::format(
-      "bootstrap loader class path=/opt/jdk/lib/modules\nVM Arguments:\njvm_args: {}\njava_command: Shop\n"
-      "java_class_path (initial): shop.jar:classes\njava.lang.Object source: shared objects file\n"
-      "shop.Main$1 source: file:/shop.jar\nshop.Main$$Lambda$1/0x0800 source: shop.Main\n",
-      options);
+std::optional<JvmStart> jvm_with(std::string_view options) {
+  return read_jvm_logs(
+      fmt::format("<args>\n{} </args>\n<properties>\njava.home=/opt/jdk\njava.class.path=shop.jar:classes\n", options),
+      "java.lang.Object source: shared objects file\nshop.Main$1 source: file:/shop.jar\n"
+      "shop.Main$$Lambda$1/0x0800 source: shop.Main\n");
 }
 
 TEST(ClassArchives, a_log_gives_the_classes_and_the_options_that_an_archive_must_share) {
-  const JvmStart start = read_jvm_log(jvm_log_with("-Xmx1g -Dtoken=x -XX:+UseZGC -Xlog:gc:file=gc.log")).value();
+  const JvmStart start = jvm_with("-Xmx1g -Dtoken=x -XX:+UseZGC -Xlog:gc:file=gc.log").value();
   EXPECT_EQ(start.home, "/opt/jdk");
-  EXPECT_EQ(start.class_path, "shop.jar:classes");
+  EXPECT_EQ(start.class_path, (std::vector<std::string>{"shop.jar", "classes"}));
   EXPECT_EQ(start.options, (std::vector<std::string>{"-Xmx1g", "-XX:+UseZGC"}));
   EXPECT_EQ(start.classes, (std::vector<std::string>{"java/lang/Object", "shop/Main$1"}));
 }
@@ -29,8 +28,8 @@ TEST(ClassArchives, a_log_gives_the_classes_and_the_options_that_an_archive_must
 TEST(ClassArchives, a_jvm_with_its_own_sharing_or_an_agent_gets_none) {
   for (const char* option : {"-Xshare:off", "-XX:SharedArchiveFile=own.jsa", "-XX:ArchiveClassesAtExit=own.jsa",
                              "-XX:AOTCache=own.aot", "-javaagent:otel.jar"})
-    EXPECT_FALSE(read_jvm_log(jvm_log_with(option))) << option;
-  EXPECT_FALSE(read_jvm_log("the log of another JVM\n"));
+    EXPECT_FALSE(jvm_with(option)) << option;
+  EXPECT_FALSE(read_jvm_logs("the log of another JVM\n", ""));
 }
 
 /// What `script` prints as the only worker of a run.
@@ -57,7 +56,7 @@ TEST(ClassArchives, a_jvm_behind_a_script_maps_its_classes_and_prints_the_same) 
   const std::string keytool = "java -XX:TieredStopAtLevel=1 -cp . {} sun.security.tools.keytool.Main -help";
   const auto output = [&](const Platform& platform, std::string_view option) {
     const std::string text = output_of_worker(platform, fmt::format(fmt::runtime(keytool), option));
-    return text.substr(text.find('\n'));  // after "Picked up JAVA_TOOL_OPTIONS"
+    return stripped(replaced(text, between(text, "Picked up JAVA_TOOL_OPTIONS", "\n").value_or(text), ""));
   };
   ClassArchives archives({{.role = "worker"}});
   const std::string usual = output(on_host, "");

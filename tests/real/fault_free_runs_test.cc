@@ -61,6 +61,14 @@ TEST_F(FaultFreeRunsTest, a_slow_application_gets_less_input_and_its_kept_refere
   EXPECT_EQ(fault_free_runs(), 1);
 }
 
+TEST_F(FaultFreeRunsTest, an_output_that_varies_with_much_input_gets_less_and_is_not_blamed_for_a_backlog) {
+  save_scenario(", --add, $LOAD", "records: 4", "outputs: {copies: {exact: [added]}}\n");
+  const int code = run("test shop.yaml --shard 1/20 -j 2 --longest-error 6s --reference kept");
+  EXPECT_TRUE(code == 0 || code == 6) << printed_;
+  EXPECT_TRUE(has_printed("An output cannot be judged with that much input, so orders gets `records: 20`"));
+  EXPECT_FALSE(std::filesystem::exists(folder_ / "kept"));
+}
+
 TEST_F(FaultFreeRunsTest, shards_and_resumed_searches_confirm_the_kept_reference_by_one_run) {
   save_scenario("", "records: 60, rate: 2/s");
   for (const char* option : {"--reference kept", "--resume progress"}) {
@@ -72,7 +80,7 @@ TEST_F(FaultFreeRunsTest, shards_and_resumed_searches_confirm_the_kept_reference
   }
 }
 
-TEST_F(FaultFreeRunsTest, a_reference_is_learnt_anew_after_a_change_of_the_files_the_scenario_or_the_kind_of_time) {
+TEST_F(FaultFreeRunsTest, a_reference_is_learnt_anew_after_a_change_of_the_files_or_the_scenario) {
   save_scenario("", "records: 60, rate: 2/s");
   begin_search("--reference kept");
   save("app.py", "fixed");
@@ -96,7 +104,7 @@ TEST_F(FaultFreeRunsTest, a_change_that_only_the_results_show_does_not_fail_a_co
 }
 
 TEST_F(FaultFreeRunsTest, a_run_that_happens_to_agree_with_one_kept_run_does_not_hide_a_varying_column) {
-  save_scenario(", --add, $TIMING", "records: 40", kKill);
+  save_scenario(", --add, $UUID", "records: 40", kKill);
   ASSERT_EQ(run("test shop.yaml --reference kept"), 0) << printed_;
   const FaultFreeRecords kept = read_reference(folder_ / "kept").value().value().runs;
   const scenarios::Scenario scenario =

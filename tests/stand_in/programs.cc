@@ -1,9 +1,12 @@
 // A program is a set of callbacks, which a pause defers and a kill discards.
 #include "tests/stand_in/programs.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <cstdio>
 #include <fstream>
+#include <random>
 #include <utility>
 
 #include "io/programs.h"
@@ -288,10 +291,14 @@ class Copier final : public Program {
     for (PartitionEntry& each : fetched.exchange.partitions) count -= each.records = std::min(each.records, count);
   }
 
-  std::string added_field(const StoredRecord& input) const {
+  std::string added_field(const StoredRecord& input, size_t batch) const {
     const std::string text = value("--add", "");
     if (text == "$OFFSET") return "h" + std::to_string(mix64(input.offset * 10 + input.partition + 1));
-    if (text == "$TIMING") return "c" + std::to_string(mix64(kafka_.appended + input.offset));
+    if (text == "$LOAD") return batch < 13 ? "low" : fmt::format("{}", std::random_device()() % 3 == 0);
+    if (text == "$UUID") {
+      const uint64_t bits = mix64(std::random_device()());
+      return fmt::format("{:08x}-0000-4000-8000-{:012x}", bits >> 32, bits & UINT32_MAX);
+    }
     return text.starts_with('$') ? io::environment_variable(text.c_str() + 1) : text;
   }
 
@@ -306,7 +313,8 @@ class Copier final : public Program {
     Packet first{{.api = "Produce", .fields = {{"Acks", "-1"}}}, fetched.records};
     const std::string field = R"(,"added":")";
     for (StoredRecord& each : first.records)
-      if (has("--add") && each.value) each.value->insert(each.value->size() - 1, field + added_field(each) + "\"");
+      if (has("--add") && each.value)
+        each.value->insert(each.value->size() - 1, field + added_field(each, first.records.size()) + "\"");
     if (has("--distinct")) {
       const auto input_of = [&](const StoredRecord& each) {
         const std::string text = each.value.value_or("");

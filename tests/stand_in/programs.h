@@ -16,7 +16,8 @@ namespace wavetank::real::stand_in {
 /// `--lose-after-restart FILE` and `--lose-without-broker FILE` lose one batch if they can remove the file.
 /// `--stall-without-broker FILE` then idles for ever.
 /// With `--slow-ms N`, it takes so long for each record. `--add TEXT` adds a field to each result, in which `$OFFSET`
-/// is a hash of the input's offset, `$TIMING` one that depends on timing, and any other `$NAME` an inherited variable.
+/// is a hash of the input's offset, `$UUID` a new id, `$LOAD` random in a batch of over 12, and any other `$NAME` an
+/// inherited variable.
 /// `--from TOPIC` and `--to TOPIC` make it a part of a pipeline, and with `--distinct` it skips what its output has.
 class Programs final : public Processes {
  public:
