@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "real/application/spec.h"
 #include "real/cause/damage.h"
 #include "real/run/duplicates.h"
+#include "real/spec/application.h"
 #include "scenarios/result.h"
 
 namespace wavetank::real {

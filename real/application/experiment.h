@@ -4,15 +4,11 @@
 #include <memory>
 #include <vector>
 
-#include "real/application/spec.h"
+#include "real/compare/origins.h"
 #include "real/run/experiment.h"
+#include "real/spec/application.h"
 
 namespace wavetank::real {
-
-using InputPlace = std::pair<TopicPartition, int64_t>;
-/// The input record behind each result, indexed by reference output and then by result. These places are valid in every
-/// run, because a partition always gets the same records.
-using ReferenceOrigins = std::vector<std::vector<InputPlace>>;
 
 struct ApplicationRun {
   /// The outputs of both runs without faults. While there are none, a run only observes.

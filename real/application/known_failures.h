@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "real/application/spec.h"
 #include "real/application/validation.h"
+#include "real/spec/application.h"
 #include "scenarios/result.h"
 
 namespace wavetank::real {

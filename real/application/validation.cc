@@ -12,7 +12,7 @@
 #include "real/compare/contract.h"
 #include "real/run/problems.h"
 #include "real/run/virtual_date.h"
-#include "real/services/request_input.h"
+#include "real/samples/request_input.h"
 #include "scenarios/text/name.h"
 #include "verify/sources/database.h"
 
@@ -258,13 +258,5 @@ class SpecReview {
 }  // namespace
 
 std::vector<SpecMistake> mistakes_in(const ApplicationSpec& spec) { return SpecReview(spec).run(); }
-
-std::string shared_path(std::string_view path) {
-  constexpr std::string_view kShared = "${WAVETANK_SHARED}/";
-  if (path.starts_with(kShared)) path.remove_prefix(kShared.size());
-  const bool escapes = path.starts_with('/') || path.find_first_of("$:") != std::string_view::npos ||
-                       path.find("..") != std::string_view::npos;
-  return escapes ? "" : std::string(path);
-}
 
 }  // namespace wavetank::real

@@ -4,10 +4,10 @@
 #include <string>
 #include <vector>
 
-#include "real/application/spec.h"
 #include "real/cause/calls.h"
 #include "real/cause/damage.h"
 #include "real/record/flow.h"
+#include "real/spec/application.h"
 
 namespace wavetank::real {
 

@@ -5,10 +5,10 @@
 #include <string>
 #include <vector>
 
-#include "real/application/spec.h"
 #include "real/compare/batches.h"
 #include "real/compare/column_mask.h"
 #include "real/samples/decoder.h"
+#include "real/spec/application.h"
 
 namespace wavetank::real {
 

@@ -3,8 +3,8 @@
 
 #include <string>
 
-#include "real/application/spec.h"
 #include "real/record/record.h"
+#include "real/spec/application.h"
 
 namespace wavetank::real {
 

@@ -4,9 +4,9 @@
 #include <string>
 #include <vector>
 
-#include "real/application/experiment.h"
-#include "real/application/spec.h"
+#include "real/compare/origins.h"
 #include "real/run/experiment.h"
+#include "real/spec/application.h"
 
 namespace wavetank::real {
 

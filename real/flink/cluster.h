@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "faults/plan.h"
-#include "real/flink/spec.h"
 #include "real/run/experiment.h"
+#include "real/spec/flink.h"
 
 namespace wavetank::real {
 

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "real/flink/spec.h"
+#include "real/spec/flink.h"
 
 namespace wavetank::real {
 

@@ -8,7 +8,7 @@
 #include <cmath>
 
 #include "real/kafka/wire.h"
-#include "real/services/schema_registry.h"
+#include "real/samples/schema_registry.h"
 
 namespace wavetank::real {
 namespace {

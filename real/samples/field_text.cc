@@ -11,7 +11,7 @@
 #include "oracle/events/csv_records.h"
 #include "oracle/events/json_text.h"
 #include "real/samples/fields.h"
-#include "real/services/schema_registry.h"
+#include "real/samples/schema_registry.h"
 #include "verify/sources/avro_schema.h"
 
 namespace wavetank::real {

@@ -3,8 +3,8 @@
 
 #include <functional>
 
-#include "real/application/spec.h"
 #include "real/proxy/input_ids.h"
+#include "real/spec/application.h"
 
 namespace wavetank::real {
 

@@ -8,12 +8,12 @@
 #include <map>
 
 #include "env/escape.h"
+#include "real/samples/initial_registry.h"
 #include "real/samples/sample_avro.h"
 #include "real/samples/sample_doubts.h"
 #include "real/samples/sample_fields.h"
 #include "real/samples/schemas.h"
 #include "real/samples/unique_ids.h"
-#include "real/services/registry_service.h"
 
 namespace wavetank::real {
 

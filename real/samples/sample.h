@@ -4,8 +4,8 @@
 #include <memory>
 #include <vector>
 
-#include "real/application/spec.h"
 #include "real/run/experiment.h"
+#include "real/spec/application.h"
 #include "scenarios/text/problem.h"
 #include "scenarios/text/review.h"
 

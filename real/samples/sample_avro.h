@@ -7,7 +7,7 @@
 #include <string>
 
 #include "real/samples/sample_file.h"
-#include "real/services/schema_registry.h"
+#include "real/samples/schema_registry.h"
 
 namespace wavetank::real {
 

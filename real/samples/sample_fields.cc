@@ -8,8 +8,8 @@
 #include <new>
 
 #include "env/escape.h"
+#include "real/samples/request_input.h"
 #include "real/samples/sample_avro.h"
-#include "real/services/request_input.h"
 
 namespace wavetank::real {
 namespace {

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "real/application/spec.h"
 #include "real/samples/field_text.h"
+#include "real/spec/application.h"
 #include "scenarios/text/problem.h"
 
 namespace wavetank::real {

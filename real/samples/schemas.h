@@ -3,9 +3,9 @@
 
 #include <vector>
 
-#include "real/application/spec.h"
 #include "real/record/record.h"
-#include "real/services/schema_registry.h"
+#include "real/samples/schema_registry.h"
+#include "real/spec/application.h"
 #include "scenarios/text/problem.h"
 
 namespace wavetank::real {

@@ -3,10 +3,10 @@
 
 #include <algorithm>
 
-#include "real/application/spec.h"
 #include "real/judge/judge.h"
 #include "real/search/confirmation.h"
 #include "real/search/flink_set.h"
+#include "real/spec/application.h"
 
 namespace wavetank::real {
 namespace {

@@ -5,9 +5,9 @@
 
 #include <algorithm>
 
-#include "real/application/spec.h"
 #include "real/search/disk_trials.h"
 #include "real/search/flink_set.h"
+#include "real/spec/application.h"
 
 namespace wavetank::real {
 

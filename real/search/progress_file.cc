@@ -14,7 +14,7 @@
 #include "env/text.h"
 #include "io/output_file.h"
 #include "io/programs.h"
-#include "real/application/spec.h"
+#include "real/spec/application.h"
 #include "scenarios/text/reader.h"
 #include "scenarios/unconfirmed.h"
 #include "wavetank/hash.h"

@@ -10,7 +10,6 @@
 #include <map>
 
 #include "env/counted.h"
-#include "real/application/spec.h"
 #include "real/host/load.h"
 #include "real/judge/judge.h"
 #include "real/search/campaign.h"
@@ -20,6 +19,7 @@
 #include "real/search/limits.h"
 #include "real/search/outages.h"
 #include "real/search/trial_verdict.h"
+#include "real/spec/application.h"
 #include "scenarios/suite/pool.h"
 
 namespace wavetank::real {

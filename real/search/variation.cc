@@ -6,10 +6,10 @@
 #include <algorithm>
 #include <cctype>
 
-#include "real/application/spec.h"
 #include "real/run/finish.h"
 #include "real/run/variations.h"
 #include "real/search/flink_set.h"
+#include "real/spec/application.h"
 #include "scenarios/text/name.h"
 #include "wavetank/system.h"
 

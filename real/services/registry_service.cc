@@ -2,48 +2,16 @@
 #include "real/services/registry_service.h"
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 
 #include "env/escape.h"
-#include "real/samples/sample_fields.h"
-#include "real/samples/schemas.h"
+#include "real/samples/initial_registry.h"
 #include "real/services/http_endpoint.h"
 #include "verify/sources/schema_registry.h"
 
 namespace wavetank::real {
 namespace {
-
-/// The ids in the keys or values of a sample. None if they could all be binary numbers or UUIDs.
-std::set<uint32_t> dumped_schema_ids(const OriginalSample& sample, bool keys) {
-  std::set<uint32_t> ids;
-  bool certain = !keys && !sample.input.schema.empty();
-  for (const OriginalRecord& each : sample.records)
-    if (const auto& bytes = keys ? each.record.key : each.record.value; bytes && schema_id_in(*bytes) != 0) {
-      ids.insert(schema_id_in(*bytes));
-      certain |= bytes->size() != 8 && bytes->size() != 16;
-    }
-  return certain ? ids : std::set<uint32_t>();
-}
-
-/// The input's `schema`, which is `text`, can stand for one id of its values.
-tl::expected<void, scenarios::Problem> add_dumped_ids(const OriginalSample& sample, const std::string& text,
-                                                      SchemaRegistry& registry) {
-  for (const bool keys : {false, true}) {
-    std::set<uint32_t> ids = dumped_schema_ids(sample, keys);
-    std::erase_if(ids, [&](uint32_t id) { return registry.knows(id); });
-    if (ids.size() > (keys || text.empty() ? 0U : 1U))
-      return sample_problem(
-          sample.input, 0,
-          fmt::format("the schema registry lacks ids that the {} refer to: {}", keys ? "keys" : "values",
-                      escape::excerpt(fmt::to_string(fmt::join(ids, ", ")))),
-          "save your registry's response to `GET /schemas`, and name that file as the service's `schemas`; for values "
-          "with one id, the input's `schema` is enough");
-    for (const uint32_t id : ids) registry.add_avro(sample.input.name + "-value", text, id);
-  }
-  return {};
-}
 
 class RegistryService final : public Output {
  public:
@@ -114,23 +82,6 @@ class RegistryService final : public Output {
 };
 
 }  // namespace
-
-tl::expected<SchemaRegistry, scenarios::Problem> initial_registry(const ApplicationSpec& spec) {
-  const auto service = std::ranges::find(spec.services, true, &ServiceSpec::schema_registry);
-  if (service == spec.services.end() || !service->command.empty()) return {};
-  auto registry = read_registry(service->schemas);
-  const auto schemas = read_schemas(spec);
-  if (!registry || !schemas) return tl::unexpected(registry ? schemas.error() : registry.error());
-  for (const InputSpec& input : spec.inputs) {
-    const auto own = std::ranges::find(*schemas, input.name, &TopicSchema::topic);
-    const auto added = read_original_sample(input).and_then([&](const OriginalSample& sample) {
-      return add_dumped_ids(sample, own == schemas->end() ? "" : own->text, *registry);
-    });
-    if (!added) return tl::unexpected(added.error());
-  }
-  for (const TopicSchema& schema : *schemas) registry->add_avro(schema.topic + "-value", schema.text);
-  return registry;
-}
 
 std::unique_ptr<Output> registry_service(Site& site, const RoleSetup& role, const ApplicationSpec& spec) {
   auto registry = initial_registry(spec);

@@ -13,7 +13,6 @@
 
 #include "env/escape.h"
 #include "oracle/events/csv_records.h"
-#include "real/application/validation.h"
 #include "real/samples/field_text.h"
 #include "real/samples/json_records.h"
 #include "verify/sources/base64.h"

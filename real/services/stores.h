@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "real/application/spec.h"
 #include "real/run/tables.h"
+#include "real/spec/application.h"
 
 namespace wavetank::real {
 

@@ -29,7 +29,7 @@ unit() {
 unit text env/*.cc faults/selector.cc oracle/events/*.cc reports/{json_schema,json_value,words}.cc
 unit wire real/kafka/{batches,clients,definitions,description,messages,protocol,wire}.cc real/record/{file,record}.cc \
   real/progress/{activity,obstacles}.cc
-unit sample real/samples/{sample*,field_text,unique_ids,schemas,avro_compatibility}.cc real/services/schema_registry.cc
+unit sample real/samples/{sample*,field_text,unique_ids,schemas,avro_compatibility}.cc real/samples/schema_registry.cc
 unit dumps verify/sources/{avro_schema,base64,console_dump,json_dump,json_splitter,json_tree}.cc
 unit rest real/progress/flink_progress.cc real/record/flink_events.cc verify/sources/cells.cc
 unit parsers tests/fuzz/parsers.cc

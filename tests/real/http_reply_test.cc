@@ -1,6 +1,6 @@
 // A request is acknowledged only by a complete reply, and has the record's fields in its URL and its headers.
 #include "real/run/http_session.h"
-#include "real/services/request_input.h"
+#include "real/samples/request_input.h"
 #include "tests/real/stand_in_program.h"
 
 namespace wavetank::real {

@@ -5,9 +5,9 @@
 
 #include <algorithm>
 
-#include "real/application/spec.h"
 #include "real/application/terms.h"
 #include "real/cause/known_patterns.h"
+#include "real/spec/application.h"
 #include "scenarios/text/fields.h"
 #include "tests/systems/generated_page.h"
 

@@ -8,7 +8,7 @@
 
 #include "real/compare/store_coverage.h"
 #include "real/compare/verdict.h"
-#include "real/services/request_input.h"
+#include "real/samples/request_input.h"
 
 namespace wavetank::real {
 namespace {

@@ -2,8 +2,8 @@
 #include <set>
 
 #include "env/text.h"
-#include "real/application/spec.h"
 #include "real/record/secrets.h"
+#include "real/spec/application.h"
 #include "scenarios/text/reader.h"
 #include "scenarios/text/real_section.h"
 #include "scenarios/text/secrets_from.h"

@@ -8,9 +8,9 @@
 #include <fstream>
 
 #include "real/application/experiment.h"
-#include "real/application/spec.h"
 #include "real/host/sandbox.h"
 #include "real/record/file.h"
+#include "real/spec/application.h"
 #include "scenarios/suite/reproducer.h"
 #include "scenarios/text/credentials.h"
 #include "scenarios/text/reader.h"

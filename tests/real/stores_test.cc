@@ -9,6 +9,7 @@
 #include "env/escape.h"
 #include "real/application/experiment.h"
 #include "real/application/validation.h"
+#include "real/samples/initial_registry.h"
 #include "real/samples/sample.h"
 #include "real/search/progress_file.h"
 #include "real/services/registry_service.h"

@@ -1,5 +1,5 @@
 // Where Avro's releases differ, the rules are those of 1.12, which lets a union's default fit any branch.
-#include "real/services/schema_validity.h"
+#include "real/samples/schema_validity.h"
 
 #include <fmt/format.h>
 

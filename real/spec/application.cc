@@ -1,5 +1,5 @@
 // The option tables of an application's scenario.
-#include "real/application/spec.h"
+#include "real/spec/application.h"
 
 #include <algorithm>
 #include <boost/algorithm/string/case_conv.hpp>
@@ -327,6 +327,14 @@ std::vector<Alias> aliases_of(const ServiceSpec& service) {
 
 std::vector<Alias> aliases_of(const ProgramSpec& program) {
   return aliases_of(ServiceSpec{.name = program.name, .port = program.port, .addresses = program.addresses});
+}
+
+std::string shared_path(std::string_view path) {
+  constexpr std::string_view kShared = "${WAVETANK_SHARED}/";
+  if (path.starts_with(kShared)) path.remove_prefix(kShared.size());
+  const bool escapes = path.starts_with('/') || path.find_first_of("$:") != std::string_view::npos ||
+                       path.find("..") != std::string_view::npos;
+  return escapes ? "" : std::string(path);
 }
 
 }  // namespace wavetank::real

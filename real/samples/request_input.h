@@ -3,8 +3,7 @@
 
 #include <vector>
 
-#include "real/application/spec.h"
-#include "real/application/validation.h"
+#include "real/spec/application.h"
 
 namespace wavetank::real {
 

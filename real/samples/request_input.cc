@@ -1,5 +1,5 @@
 // A URL can only name a process of the scenario, so no request leaves the run.
-#include "real/services/request_input.h"
+#include "real/samples/request_input.h"
 
 #include <fmt/format.h>
 

@@ -1,5 +1,5 @@
 // Both formats of Flink's configuration become one flat map, as they do in Flink.
-#include "real/flink/spec.h"
+#include "real/spec/flink.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "faults/finding.h"
-#include "real/flink/spec.h"
 #include "real/run/setup.h"
+#include "real/spec/flink.h"
 #include "scenarios/scenario.h"
 #include "wavetank/option.h"
 
@@ -141,6 +141,12 @@ struct ApplicationSpec {
   bool is_topic(const OutputSpec& output) const;
 };
 
+struct SpecMistake {
+  std::vector<std::string> path;  ///< of keys, which may have dots in them
+  std::string message;
+  std::string hint = {};
+};
+
 /// The headers that may hold the idempotency key of an output, in lower case.
 std::vector<std::string> idempotency_headers(const OutputSpec& output);
 /// The headers that a run must record, in lower case. Others are not compared, and may hold credentials.
@@ -172,5 +178,8 @@ std::optional<Alias> parse_alias(std::string_view text);
 std::vector<Alias> aliases_of(const BrokersSpec& kafka);
 std::vector<Alias> aliases_of(const ServiceSpec& service);
 std::vector<Alias> aliases_of(const ProgramSpec& program);
+
+/// A path relative to WAVETANK_SHARED, which it may also name; "" if it could lead anywhere else.
+std::string shared_path(std::string_view path);
 
 }  // namespace wavetank::real

@@ -1,5 +1,5 @@
 // Paths and error codes are those of Confluent's server, without the GUIDs and associations of its version 8.
-#include "real/services/schema_registry.h"
+#include "real/samples/schema_registry.h"
 
 #include <fmt/format.h>
 
@@ -12,7 +12,7 @@
 #include "oracle/events/columns.h"
 #include "real/kafka/wire.h"
 #include "real/samples/avro_compatibility.h"
-#include "real/services/schema_validity.h"
+#include "real/samples/schema_validity.h"
 #include "verify/sources/url.h"
 #include "wavetank/hash.h"
 

@@ -1,0 +1,13 @@
+// The schemas with which the built-in registry starts.
+#pragma once
+
+#include "real/samples/schema_registry.h"
+#include "real/spec/application.h"
+
+namespace wavetank::real {
+
+/// What the built-in registry holds at the start: the service's `schemas`, and each topic's `schema` under the subject
+/// TOPIC-value. Fails if a dump has an id without a schema. Empty if the scenario has no built-in registry.
+tl::expected<SchemaRegistry, scenarios::Problem> initial_registry(const ApplicationSpec& spec);
+
+}  // namespace wavetank::real
