@@ -88,7 +88,7 @@ void refuse_kafka_faults(const scenarios::Node& faults, const Roster& roster, sc
 std::string unused_kafka_remark(const ApplicationSpec& spec, const Record& fault_free) {
   const std::vector<RecordedNode>& nodes = fault_free.header.nodes;
   const auto is_with_broker = [&](const Exchange& each) {
-    return each.server < nodes.size() && nodes[each.server].role == "broker";
+    return each.server < nodes.size() && nodes[each.server].kind() == NodeKind::kBroker;
   };
   if (!spec.kafka.enabled || !mistakes_without_kafka(spec).empty() ||
       std::ranges::any_of(fault_free.exchanges, is_with_broker))

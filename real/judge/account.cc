@@ -53,7 +53,7 @@ void add_process_caveats(const Record& record, const Activity& activity, std::ve
   // With a backlog, time 0 is the first fetch of any worker.
   if (record.ending.input_ended == Time{} || !has_brokers(record.header.nodes)) return;
   for (NodeId node = 0; node < record.header.nodes.size(); ++node)
-    if (record.header.nodes[node].role == "worker" && !record.header.nodes[node].in_pipeline &&
+    if (record.header.nodes[node].is_program() && !record.header.nodes[node].in_pipeline &&
         !activity.process(node).took_part)
       all.push_back(fmt::format("{} neither fetched nor was in a group when the input began, and counts as a standby.",
                                 record.header.nodes[node].name));

@@ -48,7 +48,7 @@ Details::Lane flink_job_lane(const Record& record, const std::vector<FlinkEvent>
     if (each.at >= Time{} && kStates.contains(each.name)) changes.emplace(each.at, kStates.at(each.name));
   for (const ProcessEvent& each : record.events)
     if ((each.kind == ProcessEvent::Kind::kEnded || each.kind == ProcessEvent::Kind::kExited) &&
-        record.header.nodes[each.node].role == "coordinator")
+        record.header.nodes[each.node].kind() == NodeKind::kCoordinator)
       changes.emplace(each.at, "no JobManager");
   Details::Lane lane{"job", {{"running", Time{}, record.ending.ended}}};
   for (const auto& [at, state] : changes) {

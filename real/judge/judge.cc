@@ -171,7 +171,7 @@ void excuse_outage(const Obstacle& obstacle, const Record& record, scenarios::Ru
   }
   if (run.consumer && run.consumer->longest_gap.censored) run.consumer->longest_gap.cause = obstacle.outage();
   run.trouble = reason + ".\nThe application is not to blame for what is missing.\n";
-  if (!obstacle.service.empty())
+  if (obstacle.blame == Blame::kService)
     run.trouble +=
         "A service must start again on the data that a kill leaves. Code under test belongs in `programs`.\n" +
         record.log_tail(obstacle.node);
@@ -183,10 +183,10 @@ void excuse_power_failure(const Record& record, scenarios::RunResult& run) {
   const auto hits_all_brokers = [&](const DiskEvent& first) {
     std::set<NodeId> hit;
     for (const DiskEvent& each : record.disks)
-      if (each.kind == DiskEvent::Kind::kLost && nodes[each.node].role == "broker" && each.since <= first.at &&
-          first.at <= each.at)
+      if (each.kind == DiskEvent::Kind::kLost && nodes[each.node].kind() == NodeKind::kBroker &&
+          each.since <= first.at && first.at <= each.at)
         hit.insert(each.node);
-    return std::ssize(hit) == std::ranges::count(nodes, "broker", &RecordedNode::role);
+    return std::ssize(hit) == std::ranges::count(nodes, NodeKind::kBroker, &RecordedNode::kind);
   };
   if (!has_brokers(nodes) || scenarios::outcome_of(run.findings) == scenarios::Outcome::kHeld ||
       std::ranges::none_of(record.disks, hits_all_brokers))
@@ -229,7 +229,7 @@ Obstacle blame_overwritten_offset(const Record& record, const Obstacle& stall) {
         if (commit.client == stall.node || entry.offset != last.offset || commit.epoch != generation) continue;
         const std::string text = fmt::format("{} set back the committed offset of {}, which it does not own",
                                              record.header.nodes[commit.client].name, partition_name(last.partition));
-        return {text, commit.client, /*of_kafka=*/false, /*only_commits=*/true};
+        return {text, commit.client, Blame::kApplication, /*only_commits=*/true};
       }
   }
   return stall;
@@ -241,7 +241,7 @@ std::optional<Obstacle> final_obstacle(const Record& record, const Activity& act
   const Ending& ending = record.ending;
   if (ending.caught_up != Time::never()) return std::nullopt;
   std::optional<Obstacle> latest = obstacle_to_end(activity, ending.survey, ending.healed);
-  if (latest && latest->of_kafka) return latest;
+  if (latest && latest->is_outage()) return latest;
   // A rebalance that begins after the last survey would make a healthy worker look stalled.
   const Activity surveyed = Activity::replay(record, ending.survey.at);
   if (std::optional<Obstacle> found = obstacle_to_end(surveyed, ending.survey, ending.healed))
@@ -310,7 +310,7 @@ scenarios::RunResult judge(const OutputJudge& experiment, const Record& record) 
   if (lacks_usual_delay(timing)) doubt_recovery_time(run.findings.back(), run);
   if (std::optional<Finding> finding = scenarios::check_accounting(run.accounting, scenario.expect.accounting))
     run.findings.push_back(std::move(*finding));
-  if (obstacle && obstacle->of_kafka)
+  if (obstacle && obstacle->is_outage())
     excuse_outage(*obstacle, record, run);
   else if (obstacle)
     run.trouble =

@@ -11,7 +11,7 @@ FinishLine::Step FinishLine::next(const FinishEvidence& evidence) {
   const std::optional<Obstacle>& obstacle = evidence.obstacle;
   if (evidence.progress > furthest_.value_or(evidence.progress)) progressed_ = now;
   furthest_ = std::max(furthest_.value_or(0), evidence.progress);
-  const bool unavailable = obstacle && obstacle->of_kafka;
+  const bool unavailable = obstacle && obstacle->is_outage();
   if (unavailable) available_ = now;
 
   const Time commit_due = std::max(terms_.input_stopped, progressed_) + terms_.commit_period * 5 / 4 + 1_s;

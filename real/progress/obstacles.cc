@@ -105,20 +105,19 @@ std::optional<Obstacle> latecomer(const Activity& activity, const std::set<Topic
 
 /// A service is no code under test. One that a permanent fault keeps down matters only if the application is `stuck`.
 std::optional<Obstacle> unavailable_service(const Activity& activity, const Survey& survey, bool stuck) {
-  constexpr std::string_view kOtherRoles[] = {"broker", "controller", "coordinator", "client", "console", "setup"};
   constexpr Duration kStableAfter = 10_s;
   for (NodeId node = 0; node < activity.nodes().size(); ++node) {
     const RecordedNode& own = activity.nodes()[node];
     const Activity::Process& process = activity.process(node);
     const bool absent = std::ranges::count(survey.absent, node) != 0;
-    if (own.is_program() || std::ranges::count(kOtherRoles, own.role) != 0 || (absent && !stuck)) continue;
+    if (own.kind() != NodeKind::kService || (absent && !stuck)) continue;
     const std::string state = absent                  ? "is down or cut off permanently"
                               : !process.exit.empty() ? process.exit
                               : process.exits > 1 && survey.at < process.started + kStableAfter ? "keeps exiting"
                               : process.running && own.announces && !process.ready ? "has not become ready again"
                                                                                    : "";
     if (!state.empty())
-      return Obstacle{.text = own.name + " " + state, .node = node, .of_kafka = true, .service = own.role};
+      return Obstacle{.text = own.name + " " + state, .node = node, .blame = Blame::kService, .service = own.role};
   }
   return std::nullopt;
 }
@@ -129,7 +128,8 @@ class EndReview {
       : activity_(activity), survey_(survey), period_{healed, survey.at} {}
 
   std::optional<Obstacle> first_obstacle() const {
-    if (!survey_.input_complete) return Obstacle{"the brokers have not acknowledged all input", kNoNode, true};
+    if (!survey_.input_complete)
+      return Obstacle{"the brokers have not acknowledged all input", kNoNode, Blame::kBroker};
     if (activity_.flink().failed) return Obstacle{"the job has failed, and Flink does not restart it", job_manager()};
     if (std::optional<Obstacle> found = stopped_process()) return found;
     if (!survey_.waiting_requests.empty()) return Obstacle{survey_.waiting_requests, survey_.awaited_server};
@@ -138,7 +138,7 @@ class EndReview {
     if (std::optional<Obstacle> found = unowned_input()) return found;
     if (!survey_.unanswered_groups.empty())
       return Obstacle{fmt::format("the offsets of the group '{}' are not available", survey_.unanswered_groups.front()),
-                      kNoNode, true};
+                      kNoNode, Blame::kBroker};
     std::optional<Obstacle> other = unfetched_input();
     if (std::string text = activity_.flink().unfinished(period_.from); !other && !text.empty())
       return Obstacle{std::move(text), job_manager()};
@@ -153,7 +153,7 @@ class EndReview {
 
   NodeId job_manager() const {
     const std::vector<RecordedNode>& nodes = activity_.nodes();
-    return static_cast<NodeId>(std::ranges::find(nodes, "coordinator", &RecordedNode::role) - nodes.begin());
+    return static_cast<NodeId>(std::ranges::find(nodes, NodeKind::kCoordinator, &RecordedNode::kind) - nodes.begin());
   }
 
   /// A batch application has nothing left to do once its workers have exited with 0.
@@ -170,7 +170,8 @@ class EndReview {
       const RecordedNode& own = activity_.nodes()[node];
       if (is_absent(node)) continue;
       if (!process.exit.empty())
-        return Obstacle{own.name + " " + process.exit, node, own.role == "broker" || own.role == "controller"};
+        return Obstacle{own.name + " " + process.exit, node,
+                        is_broker_or_controller(own.kind()) ? Blame::kBroker : Blame::kApplication};
       if (process.running && own.announces && !process.ready)
         return Obstacle{own.name + " has not become ready again", node};
     }
@@ -273,7 +274,8 @@ class EndReview {
   std::optional<Obstacle> unfinished_output() const {
     for (const PartitionState& state : survey_.partitions) {
       const std::string name = partition_name(state.partition);
-      if (state.end < 0) return Obstacle{fmt::format("the leader of {} does not answer", name), kNoNode, true};
+      if (state.end < 0)
+        return Obstacle{fmt::format("the leader of {} does not answer", name), kNoNode, Blame::kBroker};
       if (state.stable < state.end) return Obstacle{name + " has an open transaction"};
       if (state.read < state.stable) return Obstacle{name + " is still being written"};
     }
@@ -318,7 +320,7 @@ std::optional<Obstacle> obstacle_to_start(const Activity& activity, const std::v
 
 std::optional<Obstacle> obstacle_to_end(const Activity& activity, const Survey& survey, Time healed) {
   std::optional<Obstacle> found = EndReview(activity, survey, healed).first_obstacle();
-  if (found && !survey.outage.empty()) return Obstacle{survey.outage, kNoNode, true};
+  if (found && !survey.outage.empty()) return Obstacle{survey.outage, kNoNode, Blame::kBroker};
   if (std::optional<Obstacle> service = unavailable_service(activity, survey, found.has_value())) return service;
   return found;
 }

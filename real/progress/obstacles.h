@@ -6,18 +6,9 @@
 #include <vector>
 
 #include "real/progress/activity.h"
+#include "real/progress/obstacle.h"
 
 namespace wavetank::real {
-
-struct Obstacle {
-  std::string text;           ///< a clause: "worker-1 has not rejoined the group 'shipping'"
-  NodeId node = kNoNode;      ///< whose log most likely has the reason
-  bool of_kafka = false;      ///< the brokers or `service` are unavailable, so the application is not to blame
-  bool only_commits = false;  ///< everything was fetched, and only committed offsets are behind
-  std::string service = {};   ///< the role of a service that has not come back
-
-  std::string outage() const { return (service.empty() ? "Kafka" : "The service " + service) + " was unavailable"; }
-};
 
 /// Why the input cannot begin: each of `inputs` needs an owner that fetches it, in a group that has settled. A worker
 /// that does not take part, or a partition that nobody asks for, is waited for only until the application is steady.

@@ -48,7 +48,7 @@ Flow flow_of(const Record& record) {
   for (const Exchange& each : record.exchanges) {
     if (each.reply || !nodes[each.client].in_pipeline || each.server >= nodes.size()) continue;
     Flow::Links& own = flow.programs[nodes[each.client].role];
-    if (nodes[each.server].role != "broker") own.calls.insert(nodes[each.server].role);
+    if (nodes[each.server].kind() != NodeKind::kBroker) own.calls.insert(nodes[each.server].role);
     if (each.api != "Produce" && each.api != "Fetch" && each.api != "ShareFetch") continue;
     for (const PartitionEntry& entry : each.partitions)
       if (!entry.topic.empty()) (each.api == "Produce" ? own.writes : own.reads).insert(entry.topic);
@@ -74,7 +74,8 @@ std::map<uint64_t, std::vector<Time>> polls_of(const Record& record, const std::
   const std::vector<RecordedNode>& nodes = record.header.nodes;
   std::map<uint64_t, std::vector<Time>> polls;
   for (const Exchange& each : record.exchanges)
-    if (each.server < nodes.size() && nodes[each.server].role != "broker" && nodes[each.client].role == program)
+    if (each.server < nodes.size() && nodes[each.server].kind() != NodeKind::kBroker &&
+        nodes[each.client].role == program)
       polls[each.connection].push_back(each.at);
   return polls;
 }

@@ -32,7 +32,7 @@ std::string tail_of(const scenarios::ProcessLog& log) {
 }  // namespace
 
 bool has_brokers(const std::vector<RecordedNode>& nodes) {
-  return std::ranges::count(nodes, "broker", &RecordedNode::role) != 0;
+  return std::ranges::count(nodes, NodeKind::kBroker, &RecordedNode::kind) != 0;
 }
 
 std::vector<const StoredRecord*> in_order_seen(const Stream& stream) {
@@ -98,7 +98,7 @@ std::string Record::log_tail(NodeId node) const {
   };
   std::string text = tail_by_name(header.nodes[node].name);
   for (const RecordedNode& other : header.nodes)
-    if (header.nodes[node].role == "worker" && other.role == "coordinator") text += tail_by_name(other.name);
+    if (header.nodes[node].is_program() && other.kind() == NodeKind::kCoordinator) text += tail_by_name(other.name);
   return text;
 }
 

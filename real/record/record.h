@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "faults/finding.h"
+#include "real/record/node_kind.h"
 #include "scenarios/chronicle.h"
 #include "scenarios/real_run.h"
 #include "wavetank/codec.h"
@@ -139,8 +140,8 @@ struct RecordedNode {
   bool in_pipeline = false;  ///< it runs one of the scenario's `programs`
   bool passive = false;      ///< its program is known to fetch nothing from Kafka
 
-  /// Whether it runs code under test, unlike a broker or a service.
-  bool is_program() const { return in_pipeline || role == "worker"; }
+  NodeKind kind() const { return kind_of_role(role, in_pipeline); }
+  bool is_program() const { return kind() == NodeKind::kProgram; }
 };
 
 /// An input record that was an HTTP request or the run of a command.

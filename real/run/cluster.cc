@@ -154,7 +154,8 @@ void ProcessCluster::power_off(NodeId node) {
 
 /// Wavetank's own query to a store still fails at once. It would otherwise wait for as long as the node stays down.
 bool ProcessCluster::silences(NodeId node, NodeId peer) const {
-  return nodes_[node].silent && (specs_[peer].role != "console" || specs_[node].role == "broker");
+  return nodes_[node].silent && (kind_of_role(specs_[peer].role) != NodeKind::kConsole ||
+                                 kind_of_role(specs_[node].role) == NodeKind::kBroker);
 }
 
 VirtualMachines& ProcessCluster::machines() const {
@@ -276,7 +277,7 @@ Action ProcessCluster::decide(Frame& frame) {
   require_plaintext(exchange, specs_[exchange.client].name);
   if (exchange.api.empty() && exchange.inputs.empty()) return {};
   // Wavetank reads tables and sends input through the relay too, and that is no step of the application.
-  if (specs_[exchange.client].role == "console" || specs_[exchange.client].role == "client") return {};
+  if (is_test_client(kind_of_role(specs_[exchange.client].role))) return {};
   // A client of another service may have closed only its own direction.
   const bool unread = frame.orphaned && !is_service_message(exchange);
   if (!exchange.reply) note_retry(exchange);

@@ -37,7 +37,7 @@ void VirtualMachines::begin(Record& record) {
   record_ = &record;
   origin_ = loop_.now();
   for (NodeId node = 0; node < record.header.nodes.size(); ++node)
-    if (const std::string& role = record.header.nodes[node].role; role != "client" && role != "console")
+    if (!is_test_client(record.header.nodes[node].kind()))
       network_.within(node, [&] { supervisor::watch_disk(writer_.number(), node); });
 }
 

@@ -55,7 +55,7 @@ std::set<std::string> selected_roles(const faults::Fault& fault, std::string_vie
   return roles;
 }
 
-bool is_kafka_role(const std::string& role) { return role == "broker" || role == "controller"; }
+bool is_kafka_role(const std::string& role) { return is_broker_or_controller(kind_of_role(role)); }
 
 /// "" if no step has this name.
 std::string_view api_of(const std::string& name, const Setup& setup) {

@@ -67,8 +67,7 @@ void Routes::add_aliases(const std::vector<Alias>& aliases, const Route& route) 
     const std::string address = network_.add_alias(alias.host);
     for (const NodePlace& node : roster_.nodes) {
       const RoleSetup* const role = site_.setup.role_of(node.id);
-      if (role != nullptr ? role->port == alias.port || role->http : node.role != "console" && node.role != "client")
-        continue;
+      if (role != nullptr ? role->port == alias.port || role->http : !is_test_client(kind_of_role(node.role))) continue;
       site_.cluster.add_route(
           {{node.id, address, alias.port}, route.servers, route.protocol, site_.world.sandbox.isolated, route.ways});
       if (!site_.world.sandbox.isolated) break;

@@ -25,8 +25,6 @@ std::string missing_topic_remark(const Site& site) {
       unknown.begin()->first, site.setup.default_partitions);
 }
 
-bool is_kafka_server(const NodePlace& node) { return node.role == "broker" || node.role == "controller"; }
-
 std::vector<std::string> variables_of(const NodePlace& node, const Site& site) {
   std::vector<std::string> variables = site.variables();
   if (const RoleSetup* const role = site.setup.role_of(node.id); role == nullptr || !role->relayed) return variables;
@@ -64,7 +62,7 @@ void Services::add_processes() {
   std::filesystem::permissions(site_.shared_folder(), std::filesystem::perms::all);
   for (const NodePlace& node : site_.setup.roster.nodes) {
     const RoleSetup* const role = site_.setup.role_of(node.id);
-    if (is_kafka_server(node))
+    if (is_broker_or_controller(kind_of_role(node.role)))
       site_.cluster.add_process(node, site_.kafka.command(node, site_.world.sandbox), {});
     else
       site_.cluster.add_process(node, role != nullptr ? role->command : Command(), variables_of(node, site_));

@@ -42,8 +42,10 @@ struct RoleSetup {
   bool passive = false;                ///< likewise
   bool once = false;                   ///< it must exit with 0 before the next role starts, and never runs again
 
-  bool is_program() const { return in_pipeline || role == "worker"; }
-  bool is_service() const { return !is_program() && !once && role != "coordinator"; }
+  NodeKind kind() const { return kind_of_role(role, in_pipeline); }
+  bool is_program() const { return kind() == NodeKind::kProgram; }
+  /// A service may be named `setup` too.
+  bool is_service() const { return kind() == NodeKind::kService || (kind() == NodeKind::kSetup && !once); }
   bool announces() const { return !http && (!ready.empty() || port != 0); }
 };
 

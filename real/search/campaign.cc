@@ -139,7 +139,7 @@ class Campaign {
     if (outcome.proven || shortcuts_.any_taken()) return;
     const DataVerdict found = finish();
     const std::optional<Obstacle> obstacle = final_obstacle(record(), site_.activity());
-    const bool still_stuck = outcome.stuck && obstacle && !obstacle->of_kafka && !obstacle->only_commits;
+    const bool still_stuck = outcome.stuck && obstacle && !obstacle->is_outage() && !obstacle->only_commits;
     outcome.proven = (obstacle ? still_stuck || damage_so_far().has_value() : !found.violation.empty()) &&
                      context_.spool.add(outcome.trial, deployment_.snapshot()).has_value();
     if (outcome.proven) context_.board.report(token_, outcome);

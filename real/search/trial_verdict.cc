@@ -48,7 +48,7 @@ TrialVerdict verdict_in_campaign(const DataVerdict& data, const std::optional<Ob
                                  const std::optional<Finding>& damage) {
   using enum scenarios::SearchedFault::State;
   if (damage) return {kFailed, violation_text(*damage)};
-  if (obstacle && obstacle->of_kafka) return {kDoubtful, obstacle->outage() + ": " + obstacle->text};
+  if (obstacle && obstacle->is_outage()) return {kDoubtful, obstacle->outage() + ": " + obstacle->text};
   if (obstacle) return {kFailed, "the application did not catch up: " + obstacle->text};
   if (!data.violation.empty()) return {kFailed, data.violation};
   if (!data.doubt.empty()) return {kDoubtful, data.doubt};

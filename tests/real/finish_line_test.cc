@@ -72,7 +72,9 @@ TEST(FinishLine, progress_extends_the_deadline_and_endless_output_does_not) {
 
 TEST(FinishLine, an_outage_of_kafka_does_not_use_up_the_time_of_the_application) {
   const auto outage_until = [](int64_t end) {
-    return [end](int64_t second, FinishEvidence& now) { now.obstacle = Obstacle{.of_kafka = second <= end}; };
+    return [end](int64_t second, FinishEvidence& now) {
+      now.obstacle = Obstacle{.blame = second <= end ? Blame::kBroker : Blame::kApplication};
+    };
   };
   EXPECT_EQ(finish_transcript(false, outage_until(30)), "51 stuck");
   EXPECT_EQ(finish_transcript(false, outage_until(100)), "61 stuck");

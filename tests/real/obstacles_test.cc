@@ -161,9 +161,9 @@ TEST(End, a_lag_names_the_owner_unless_kafka_is_unavailable) {
   run.work();
   run.survey.offsets[1].offset = 4;
   EXPECT_EQ(run.end_obstacle().text, "worker-2 has stalled: 6 offsets of orders/1 are not committed in the group 'g'");
-  EXPECT_FALSE(run.end_obstacle().of_kafka);
+  EXPECT_EQ(run.end_obstacle().blame, Blame::kApplication);
   run.survey.outage = "shipments/0 has no leader";
-  EXPECT_TRUE(run.end_obstacle().of_kafka);
+  EXPECT_EQ(run.end_obstacle().blame, Blame::kBroker);
 }
 
 TEST(End, a_group_that_ended_with_its_process_holds_nothing_up) {

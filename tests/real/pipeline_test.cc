@@ -52,7 +52,7 @@ TEST(Pipeline, a_service_that_cannot_restart_excuses_the_programs_that_exit_with
   const auto blamed_after = [&](NodeId node, ProcessEvent::Kind kind) {
     record.events.push_back({Time{} + 2_s, node, kind, "exited with code 1"});
     const Obstacle found = obstacle_to_end(Activity::replay(record), {Time{} + 3_s, true}, {}).value_or(Obstacle());
-    return found.of_kafka ? found.service : found.text;
+    return found.blame == Blame::kService ? found.service : found.text;
   };
   EXPECT_EQ(blamed_after(2, ProcessEvent::Kind::kExited), "relay-1 exited with code 1");
   EXPECT_EQ(blamed_after(1, ProcessEvent::Kind::kExited), "db");
