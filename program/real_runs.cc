@@ -215,7 +215,6 @@ tl::expected<std::unique_ptr<RealRuns>, int> RealRuns::open(const Request& reque
 
 void RealRuns::use_virtual_time(bool wanted) {
   if (std::exchange(options_.deterministic, wanted) == wanted || given_real_options) return;
-  options_.platform = wanted ? real::in_virtual_time : real::on_host;
   real::RealOptions telling = options_;
   telling.progress = [](const std::string& line) { fmt::print(stderr, "{}\n", line); };
   options_.kafka.prepared = wanted ? real::prepare_for_virtual_time(telling) : "";
@@ -310,8 +309,9 @@ void RealRuns::begin_test() {
 }
 
 void RealRuns::keep_brokers(bool keep) {
-  if (!given_real_options && !options_.deterministic)
-    options_.platform = keep ? real::with_kept_brokers() : real::Platform(real::on_host);
+  if (given_real_options) return;
+  options_.platforms.wall_time =
+      keep && !options_.deterministic ? real::with_kept_brokers() : real::Platform(real::on_host);
 }
 
 scenarios::SuiteOptions RealRuns::suite_options(const RealBatch& batch) const {

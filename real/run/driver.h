@@ -7,9 +7,15 @@
 
 #include "real/kafka/installation.h"
 #include "real/run/experiment.h"
-#include "real/run/platform.h"
+#include "real/run/virtual_time.h"
 
 namespace wavetank::real {
+
+/// Where a run takes place, for each kind of time.
+struct Platforms {
+  Platform wall_time = on_host;
+  Platform virtual_time = in_virtual_time;
+};
 
 struct RealOptions {
   KafkaInstallation kafka;
@@ -21,13 +27,18 @@ struct RealOptions {
   uint32_t parallel_runs = 1;
   bool relay_services = false;  ///< also those whose port the scenario does not name, and even if no fault needs it
   StrictOutputs strict = {};
-  Platform platform = on_host;
+  Platforms platforms = {};
   bool combinations = true;                   ///< false: a search ends after the standard set
-  bool deterministic = false;                 ///< the platform runs in virtual time
+  bool deterministic = false;                 ///< the run is in virtual time; nothing else says so
   bool keep_steps = false;                    ///< so that a replay can name the first step that differs
   bool whole_logs = false;                    ///< in the record, in place of their last lines
   bool minimal_environment = false;           ///< in virtual time, the programs get fixed variables, user and paths
   std::vector<std::string> usual_calls = {};  ///< the unknown system calls that the fault-free runs made
+
+  /// Calls the Platform of this kind of time.
+  Result<Bytes> platform(const WorldOrder& order, const WorldWork& work) const {
+    return (deterministic ? platforms.virtual_time : platforms.wall_time)(order, work);
+  }
 };
 
 /// Abandons the run if it cannot start, or if the application fails before any fault.

@@ -42,7 +42,6 @@ bool is_same_failure(const scenarios::RunResult& run, const scenarios::RunResult
 std::string try_seeds(FoundFailure& failure, const Experiment& experiment, const SearchSettings& settings, Time end) {
   RealOptions options = settings.options;
   options.deterministic = true;
-  options.platform = in_virtual_time;
   if (!settings.options.deterministic) options.kafka.prepared = prepare_for_virtual_time(options);
   scenarios::ProcessPool pool({settings.jobs != 0 ? std::min(settings.jobs, settings.cores) : settings.cores, 3600_s});
   uint64_t seed = 0;
@@ -81,7 +80,6 @@ bool adopt_minimal_run(const Experiment& experiment, RealOptions options, scenar
   options.progress("running it again with a minimal environment, so that its reproducer is exact for other users too");
   options.progress = RealOptions().progress;
   options.deterministic = options.minimal_environment = true;
-  options.platform = in_virtual_time;
   RealOutcome made = run_real(experiment, run.seed, options);
   if (made.record && record) made.record->header.controls = record->header.controls;
   if (made.record && is_same_failure(made.result, run))

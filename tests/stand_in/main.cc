@@ -23,7 +23,8 @@ Result<Bytes> in_memory(const WorldOrder& order, const WorldWork& work) {
 
 int main(int argc, char** argv) {
   using namespace wavetank;
-  cli::use_real_options(
-      {.kafka = {.version = "stand-in"}, .platform = real::stand_in::in_memory, .combinations = false});
+  cli::use_real_options({.kafka = {.version = "stand-in"},
+                         .platforms = {real::stand_in::in_memory, real::stand_in::in_memory},
+                         .combinations = false});
   return cli::run_program(cli::built_in_program(), argc, argv);
 }
