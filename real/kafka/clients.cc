@@ -14,6 +14,7 @@
 #include "real/host/sandbox.h"
 #include "real/kafka/messages.h"
 #include "real/kafka/protocol.h"
+#include "real/kafka/servers.h"
 #include "real/world/loop.h"
 #include "verify/sources/kafka.h"
 
@@ -336,23 +337,31 @@ void KafkaFollower::poll(bool with_content, const Receive& receive) {
   if (rd_kafka_queue_length(records_) > 0) loop_.wake();
 }
 
-class ApacheKafka final : public KafkaAccess {
+class ApacheKafka final : public Broker {
  public:
-  ApacheKafka(Loop& loop, const Definitions& definitions) : loop_(loop), describer_(definitions) {}
+  ApacheKafka(Loop& loop, const KafkaInstallation& installation)
+      : loop_(loop), installation_(installation), describer_(installation.definitions) {}
 
-  std::shared_ptr<Admin> admin(const std::string& servers) override { return std::make_shared<KafkaAdmin>(servers); }
-  std::unique_ptr<Producer> producer(const std::string& servers, const ClientProperties& properties,
-                                     const std::vector<std::string>& topics) override {
-    return std::make_unique<KafkaProducer>(loop_, servers, properties, topics);
+  std::unique_ptr<BrokerServers> servers(const Network& network, const Roster& roster, const std::string& properties,
+                                         bool combined) override {
+    return std::make_unique<KafkaServers>(installation_, network, roster, properties, combined);
   }
-  std::unique_ptr<Follower> follower(const std::string& servers) override {
-    return std::make_unique<KafkaFollower>(loop_, servers);
+  std::shared_ptr<Admin> admin(const std::string& addresses) override {
+    return std::make_shared<KafkaAdmin>(addresses);
+  }
+  std::unique_ptr<Producer> producer(const std::string& addresses, const ClientProperties& properties,
+                                     const std::vector<std::string>& topics) override {
+    return std::make_unique<KafkaProducer>(loop_, addresses, properties, topics);
+  }
+  std::unique_ptr<Follower> follower(const std::string& addresses) override {
+    return std::make_unique<KafkaFollower>(loop_, addresses);
   }
   std::unique_ptr<Protocol> protocol() override { return std::make_unique<KafkaProtocol>(describer_); }
   std::string eviction(const Exchange& seen) override { return leave_request(describer_.definitions(), seen); }
 
  private:
   Loop& loop_;
+  const KafkaInstallation& installation_;
   Describer describer_;
 };
 
@@ -363,8 +372,8 @@ int32_t partition_of_key(std::string_view key, uint32_t partitions) {
                                           nullptr);
 }
 
-std::unique_ptr<KafkaAccess> apache_kafka(Loop& loop, const Definitions& definitions) {
-  return std::make_unique<ApacheKafka>(loop, definitions);
+std::unique_ptr<Broker> apache_kafka(Loop& loop, const KafkaInstallation& installation) {
+  return std::make_unique<ApacheKafka>(loop, installation);
 }
 
 }  // namespace wavetank::real

@@ -127,21 +127,21 @@ std::string cluster_properties(const BrokerSettings& settings) {
 
 std::string KafkaServers::bootstrap_servers(uint16_t port) const {
   std::vector<std::string> servers;
-  for (const NodeId broker : roster.nodes_of("broker"))
-    servers.push_back(fmt::format("{}:{}", network.address_of(broker), port));
+  for (const NodeId broker : roster_.nodes_of("broker"))
+    servers.push_back(fmt::format("{}:{}", network_.address_of(broker), port));
   return fmt::to_string(fmt::join(servers, ","));
 }
 
 Command KafkaServers::command(const NodePlace& node, const Sandbox& sandbox) const {
-  if (combined && node.role == "controller") return {};
+  if (combined_ && node.role == "controller") return {};
   const std::string file = sandbox.folder / (node.name + ".properties");
-  const std::string own = node_properties(node, roster.nodes_of(combined ? "broker" : "controller"), network);
-  if (const Result<void> written = io::write_file(file, properties + own); !written) abandon(written.error().message);
+  const std::string own = node_properties(node, roster_.nodes_of(combined_ ? "broker" : "controller"), network_);
+  if (const Result<void> written = io::write_file(file, properties_ + own); !written) abandon(written.error().message);
   const std::string formatted =
-      installation.prepared.empty() || changes_formatting(properties) ? "" : installation.prepared + "/formatted";
+      installation_.prepared.empty() || changes_formatting(properties_) ? "" : installation_.prepared + "/formatted";
   return {
-      {"/bin/sh", "-c", kServerScript, "kafka", installation.java, kJavaOptions,
-       class_option(installation, node, sandbox), class_path(installation), file, formatted, std::to_string(node.id)},
+      {"/bin/sh", "-c", kServerScript, "kafka", installation_.java, kJavaOptions,
+       class_option(installation_, node, sandbox), class_path(installation_), file, formatted, std::to_string(node.id)},
       {},
       sandbox.folder};
 }

@@ -7,9 +7,7 @@
 #include "engine/kafka/config.h"
 #include "real/host/sandbox.h"
 #include "real/kafka/installation.h"
-#include "real/world/network.h"
-#include "real/world/processes.h"
-#include "wavetank/roster.h"
+#include "real/world/broker.h"
 
 namespace wavetank::real {
 
@@ -30,16 +28,29 @@ struct BrokerSettings {
 /// What all servers of a cluster have in common.
 std::string cluster_properties(const BrokerSettings& settings);
 
-struct KafkaServers {
-  const KafkaInstallation& installation;
-  const Network& network;
-  const Roster& roster;
-  const std::string& properties;  ///< as cluster_properties()
-  bool combined;                  ///< the only broker is also the controller
+class KafkaServers final : public BrokerServers {
+ public:
+  /// As Broker::servers(). `properties` are those of cluster_properties().
+  KafkaServers(const KafkaInstallation& installation, const Network& network, const Roster& roster,
+               const std::string& properties, bool combined)
+      : installation_(installation), network_(network), roster_(roster), properties_(properties), combined_(combined) {}
 
+  Command command(const NodePlace& node, const Sandbox& sandbox) const override;
+  std::vector<std::string> installed_paths() const override { return {installation_.libraries, installation_.java}; }
+  Ports ports() const override { return {kProxyPort, kProxiedPort}; }
+  std::vector<std::string> variables() const override {
+    return {"KAFKA_BOOTSTRAP_SERVERS=" + bootstrap_servers(kProxyPort)};
+  }
+  std::string direct_addresses() const override { return bootstrap_servers(kDirectPort); }
+
+ private:
   std::string bootstrap_servers(uint16_t port) const;
-  /// Of a broker or a controller. Writes its properties into the sandbox's folder.
-  Command command(const NodePlace& node, const Sandbox& sandbox) const;
+
+  const KafkaInstallation& installation_;
+  const Network& network_;
+  const Roster& roster_;
+  const std::string& properties_;
+  bool combined_;
 };
 
 /// Whether KafkaInstallation::prepared has the archive of classes that about halves a broker's start.

@@ -56,8 +56,7 @@ Deployment::Deployment(const Experiment& experiment, uint64_t seed, const RealOp
     : experiment_(experiment),
       options_(options),
       setup_(setup_for(experiment, options)),
-      site_(world, setup_, options.kafka, prepared_record(experiment, seed, options),
-            experiment.scenario().system.kind().vocabulary),
+      site_(world, setup_, prepared_record(experiment, seed, options), experiment.scenario().system.kind().vocabulary),
       services_(site_),
       input_(site_, experiment, options.burst),
       outputs_(experiment.other_outputs(site_)) {

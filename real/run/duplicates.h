@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "real/kafka/clients.h"
+#include "real/world/broker.h"
 #include "wavetank/random.h"
 
 namespace wavetank::real {

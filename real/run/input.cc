@@ -48,8 +48,8 @@ InputFeeder::InputFeeder(Site& site, const Experiment& experiment, bool burst)
 
 void InputFeeder::connect() {
   site_.world.network.within(site_.setup.roster.nodes_of("client").at(0), [&] {
-    producer_ = site_.world.kafka.producer(site_.direct_servers(), site_.setup.kafka.producer,
-                                           site_.recorder.record().header.inputs);
+    producer_ = site_.world.broker.producer(site_.servers->direct_addresses(), site_.setup.kafka.producer,
+                                            site_.recorder.record().header.inputs);
   });
   site_.wake_at(site_.now());
 }

@@ -131,7 +131,7 @@ class KeptBrokers {
     order.sandbox.broker_namespace = lease->network.number();
     return on_host(order, [&](const World& world) {
       WithBorrowedBroker processes(world.processes);
-      return work({world.sandbox, world.loop, world.network, world.sockets, processes, world.kafka});
+      return work({world.sandbox, world.loop, world.network, world.sockets, processes, world.broker});
     });
   }
 

@@ -4,6 +4,8 @@
 #include "real/host/loop.h"
 #include "real/host/network.h"
 #include "real/host/process.h"
+#include "real/kafka/clients.h"
+#include "real/run/minimal_environment.h"
 
 namespace wavetank::real {
 
@@ -18,7 +20,8 @@ Result<Bytes> on_host(const WorldOrder& order, const WorldWork& work) {
 Bytes run_in_host_world(const Sandbox& sandbox, Network& network, const WorldOrder& order, const WorldWork& work) {
   static HostLoop loop(network);  // threads that wait for a process or a dead broker may wake it after the run
   HostProcesses processes(sandbox, network, loop);
-  return work({sandbox, loop, network, loop, processes, *apache_kafka(loop, order.kafka.definitions)});
+  const KafkaInstallation& kafka = order.minimal != nullptr ? order.minimal->kafka : order.kafka;
+  return work({sandbox, loop, network, loop, processes, *apache_kafka(loop, kafka)});
 }
 
 }  // namespace wavetank::real

@@ -4,8 +4,8 @@
 #include <functional>
 
 #include "real/host/sandbox.h"
-#include "real/kafka/clients.h"
 #include "real/kafka/installation.h"
+#include "real/world/broker.h"
 #include "real/world/loop.h"
 #include "real/world/network.h"
 #include "real/world/processes.h"
@@ -24,7 +24,7 @@ struct World {
   Network& network;
   Sockets& sockets;
   Processes& processes;
-  KafkaAccess& kafka;
+  Broker& broker;
   VirtualMachines* machines = nullptr;  ///< only in virtual time
 };
 

@@ -8,6 +8,7 @@
 #include <filesystem>
 
 #include "io/descriptor.h"
+#include "real/kafka/servers.h"
 #include "real/run/services.h"
 #include "real/run/virtual_time.h"
 
@@ -16,14 +17,14 @@ namespace {
 
 /// Makes a broker format its folder and list the classes that its usual requests need.
 void exercise_broker(const World& world, const Setup& setup, const KafkaInstallation& kafka) {
-  Site site(world, setup, kafka, {}, Vocabulary(std::vector<EventType>()));
+  Site site(world, setup, {}, Vocabulary(std::vector<EventType>()));
   Services services(site);
   site.tasks.emplace_back([&] { services.supervise(false); });
   services.start_kafka();
   const TopicPartition partition{setup.topics.front().name, 0};
-  const auto producer = world.kafka.producer(site.direct_servers(), {{"enable.idempotence", "true"}}, {});
+  const auto producer = world.broker.producer(site.servers->direct_addresses(), {{"enable.idempotence", "true"}}, {});
   producer->send({.topic = partition.topic, .value = "sample"}, 0);
-  const auto follower = world.kafka.follower(site.direct_servers());
+  const auto follower = world.broker.follower(site.servers->direct_addresses());
   follower->follow(partition);
   site.await([&] { return site.admin->complete({.partitions = {{partition}}}, {"sample"}, 1); });
   site.pause(5_s);

@@ -46,9 +46,8 @@ RealOutcome run_real(const Experiment& experiment, uint64_t seed, const RealOpti
   if (!folder->empty()) options.progress("keeping logs and data in " + *folder);
   const Setup setup = experiment.setup();
   std::optional<MinimalEnvironment> minimal;
-  RealOptions inner = options;
-  if (options.deterministic && options.minimal_environment) inner.kafka = minimal.emplace(setup, options.kafka).kafka;
-  const auto work = [&](const World& world) { return encode(drive(experiment, seed, inner, world)); };
+  if (options.deterministic && options.minimal_environment) minimal.emplace(setup, options.kafka);
+  const auto work = [&](const World& world) { return encode(drive(experiment, seed, options, world)); };
   supervisor::Trace trace;
   const WorldOrder order{{*folder, options.isolated, options.stop},
                          setup.roster,

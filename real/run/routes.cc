@@ -26,10 +26,11 @@ Routes::Routes(Site& site) : site_(site) {
 }
 
 void Routes::add_kafka() {
-  Route kafka{.protocol = [this] { return site_.world.kafka.protocol(); }};
+  const BrokerServers::Ports ports = site_.servers->ports();
+  Route kafka{.protocol = [this] { return site_.world.broker.protocol(); }};
   for (const NodeId broker : roster_.nodes_of("broker")) {
-    const Endpoint server{broker, network_.hidden_address_of(broker), kProxiedPort};
-    site_.cluster.add_route({{broker, network_.address_of(broker), kProxyPort}, {server}, kafka.protocol});
+    const Endpoint server{broker, network_.hidden_address_of(broker), ports.hidden};
+    site_.cluster.add_route({{broker, network_.address_of(broker), ports.relay}, {server}, kafka.protocol});
     kafka.servers.push_back(server);
   }
   add_aliases(site_.setup.kafka.aliases, kafka);

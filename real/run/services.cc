@@ -48,7 +48,7 @@ Services::Services(Site& site) : site_(site) {
 /// Root has no special rights in a user namespace, so it cannot enter the private folder of another user.
 void Services::check_access() const {
   std::vector<std::string> paths;
-  if (site_.has_kafka()) paths = {site_.kafka.installation.libraries, site_.kafka.installation.java};
+  if (site_.has_kafka()) paths = site_.servers->installed_paths();
   for (const RoleSetup& role : site_.setup.roles) paths.push_back(role.command.directory);
   for (const std::string& path : paths)
     if (::access(path.c_str(), R_OK | X_OK) != 0 && errno == EACCES)
@@ -63,7 +63,7 @@ void Services::add_processes() {
   for (const NodePlace& node : site_.setup.roster.nodes) {
     const RoleSetup* const role = site_.setup.role_of(node.id);
     if (is_broker_or_controller(kind_of_role(node.role)))
-      site_.cluster.add_process(node, site_.kafka.command(node, site_.world.sandbox), {});
+      site_.cluster.add_process(node, site_.servers->command(node, site_.world.sandbox), {});
     else
       site_.cluster.add_process(node, role != nullptr ? role->command : Command(), variables_of(node, site_));
   }

@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "real/host/sandbox.h"
-#include "real/kafka/clients.h"
 #include "real/kafka/steps.h"
+#include "real/world/broker.h"
 #include "real/world/processes.h"
 #include "wavetank/roster.h"
 

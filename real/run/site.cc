@@ -9,14 +9,13 @@
 
 namespace wavetank::real {
 
-Site::Site(const World& world, const Setup& setup, const KafkaInstallation& installation, Record record,
-           const Vocabulary& vocabulary)
+Site::Site(const World& world, const Setup& setup, Record record, const Vocabulary& vocabulary)
     : world(world),
       setup(setup),
-      kafka{installation, world.network, setup.roster, setup.kafka.properties, setup.kafka.combined},
+      servers(world.broker.servers(world.network, setup.roster, setup.kafka.properties, setup.kafka.combined)),
       recorder(std::move(record), setup, vocabulary),
       cluster(world, setup.steps, recorder) {
-  if (has_kafka()) admin = world.kafka.admin(direct_servers());
+  if (has_kafka()) admin = world.broker.admin(servers->direct_addresses());
   recorder.on_event = [this](const ProcessEvent& event) {
     using enum ProcessEvent::Kind;
     if (event.kind == kInputBegan) annotate(kNoNode, "the input begins");
@@ -27,7 +26,7 @@ Site::Site(const World& world, const Setup& setup, const KafkaInstallation& inst
 
 std::vector<std::string> Site::variables() const {
   std::vector<std::string> all;
-  if (has_kafka()) all.push_back("KAFKA_BOOTSTRAP_SERVERS=" + kafka.bootstrap_servers(kProxyPort));
+  if (has_kafka()) all = servers->variables();
   all.push_back("WAVETANK_SHARED=" + shared_folder().string());
   return all;
 }

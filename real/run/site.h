@@ -5,7 +5,6 @@
 #include <string>
 #include <vector>
 
-#include "real/kafka/servers.h"
 #include "real/progress/silence.h"
 #include "real/proxy/input_ids.h"
 #include "real/run/recorder.h"
@@ -14,8 +13,7 @@ namespace wavetank::real {
 
 /// The references must outlive it.
 struct Site {
-  Site(const World& world, const Setup& setup, const KafkaInstallation& installation, Record record,
-       const Vocabulary& vocabulary);
+  Site(const World& world, const Setup& setup, Record record, const Vocabulary& vocabulary);
 
   Time now() const { return cluster.now(); }
   const Activity& activity() const { return recorder.activity(); }
@@ -24,8 +22,6 @@ struct Site {
   std::filesystem::path shared_folder() const { return world.sandbox.folder / "shared"; }
   /// What all processes get, as NAME=VALUE.
   std::vector<std::string> variables() const;
-  /// The brokers, for Wavetank's own clients.
-  std::string direct_servers() const { return kafka.bootstrap_servers(kDirectPort); }
   /// Writes a line with the time of day and the time of the run into the log of `node`; kNoNode: of every node.
   void annotate(NodeId node, const std::string& text) const;
   /// Ends the run with a set-up error, and the end of the node's log as its hint.
@@ -50,7 +46,7 @@ struct Site {
 
   const World& world;
   const Setup& setup;
-  KafkaServers kafka;
+  std::unique_ptr<BrokerServers> servers;
   std::shared_ptr<Admin> admin;  ///< null without Kafka
   InputIds ids;                  ///< of the records that were sent so far
   Recorder recorder;

@@ -22,7 +22,7 @@ std::map<std::pair<int32_t, int64_t>, Time> batch_times(const Record& record, co
 
 Topics::Topics(Site& site, const Experiment& experiment) : site_(site), experiment_(experiment) {
   site.world.network.within(site.setup.roster.nodes_of("console").at(0),
-                            [&] { follower_ = site.world.kafka.follower(site.direct_servers()); });
+                            [&] { follower_ = site.world.broker.follower(site.servers->direct_addresses()); });
   for (const TopicSetup& topic : site.setup.topics)
     for (uint32_t partition = 0; partition < topic.partitions; ++partition)
       follower_->follow({topic.name, static_cast<int32_t>(partition)});

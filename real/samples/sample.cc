@@ -8,6 +8,7 @@
 #include <map>
 
 #include "env/escape.h"
+#include "real/kafka/clients.h"
 #include "real/samples/initial_registry.h"
 #include "real/samples/sample_avro.h"
 #include "real/samples/sample_doubts.h"

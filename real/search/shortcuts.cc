@@ -52,7 +52,7 @@ void Shortcuts::evict(const Member& member) {
   any_taken_ = true;
   site_.annotate(member.seen.client, "its session is ended early");
   const World& world = site_.world;
-  send_eviction(world.sockets, world.network.address_of(member.seen.server), world.kafka.eviction(member.seen));
+  send_eviction(world.sockets, world.network.address_of(member.seen.server), world.broker.eviction(member.seen));
   // The timers of a running process and of an open transaction cannot be put forward, so faults then keep their length.
   const Time aborted = member.silent_since + profile_.transaction_timeout;
   if (site_.cluster.state(member.seen.client) == NodeState::kUp)

@@ -1,6 +1,7 @@
 // Wavetank's own clients reach the stand-in's logs directly.
 #include <utility>
 
+#include "real/kafka/servers.h"
 #include "real/proxy/protocol.h"
 #include "tests/stand_in/kafka.h"
 
@@ -94,18 +95,22 @@ class PacketProtocol final : public Protocol {
   Packets& packets_;
 };
 
-class DirectAccess final : public KafkaAccess {
+class DirectAccess final : public Broker {
  public:
-  explicit DirectAccess(Kafka& kafka) : kafka_(kafka) {}
+  DirectAccess(Kafka& kafka, const KafkaInstallation& installation) : kafka_(kafka), installation_(installation) {}
 
-  std::shared_ptr<Admin> admin(const std::string& /*servers*/) override {
+  std::unique_ptr<BrokerServers> servers(const Network& network, const Roster& roster, const std::string& properties,
+                                         bool combined) override {
+    return std::make_unique<KafkaServers>(installation_, network, roster, properties, combined);
+  }
+  std::shared_ptr<Admin> admin(const std::string& /*addresses*/) override {
     return std::make_shared<DirectAdmin>(kafka_);
   }
-  std::unique_ptr<Producer> producer(const std::string& /*servers*/, const ClientProperties& /*properties*/,
+  std::unique_ptr<Producer> producer(const std::string& /*addresses*/, const ClientProperties& /*properties*/,
                                      const std::vector<std::string>& /*topics*/) override {
     return std::make_unique<DirectProducer>(kafka_);
   }
-  std::unique_ptr<Follower> follower(const std::string& /*servers*/) override {
+  std::unique_ptr<Follower> follower(const std::string& /*addresses*/) override {
     return std::make_unique<DirectFollower>(kafka_);
   }
   std::unique_ptr<Protocol> protocol() override { return std::make_unique<PacketProtocol>(kafka_.packets); }
@@ -115,10 +120,13 @@ class DirectAccess final : public KafkaAccess {
 
  private:
   Kafka& kafka_;
+  const KafkaInstallation& installation_;
 };
 
 }  // namespace
 
-std::unique_ptr<KafkaAccess> access_to(Kafka& kafka) { return std::make_unique<DirectAccess>(kafka); }
+std::unique_ptr<Broker> access_to(Kafka& kafka, const KafkaInstallation& installation) {
+  return std::make_unique<DirectAccess>(kafka, installation);
+}
 
 }  // namespace wavetank::real::stand_in

@@ -74,6 +74,6 @@ class Kafka {
 };
 
 /// `kafka` must outlive the result.
-std::unique_ptr<KafkaAccess> access_to(Kafka& kafka);
+std::unique_ptr<Broker> access_to(Kafka& kafka, const KafkaInstallation& installation);
 
 }  // namespace wavetank::real::stand_in

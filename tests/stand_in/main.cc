@@ -13,7 +13,7 @@ Result<Bytes> in_memory(const WorldOrder& order, const WorldWork& work) {
   Kafka kafka(loop);
   Programs programs(network, kafka);
   const auto inside = [&](const Sandbox& sandbox) {
-    return work({Sandbox{sandbox.folder}, loop, network, network, programs, *access_to(kafka)});
+    return work({Sandbox{sandbox.folder}, loop, network, network, programs, *access_to(kafka, order.kafka)});
   };
   return in_sandbox(inside, {order.sandbox.folder, false, order.sandbox.stop});
 }
