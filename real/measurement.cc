@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "real/record/operation.h"
+
 namespace wavetank::real {
 
 std::map<std::string, uint32_t> worker_steps(const Record& record, std::span<const ProtocolStep> steps) {
@@ -34,8 +36,7 @@ std::optional<Duration> worker_startup(const Record& record) {
       continue;
     }
     const auto joined = std::ranges::find_if(record.exchanges, [&](const Exchange& exchange) {
-      return exchange.client == start->node && exchange.at >= start->at &&
-             (exchange.api == "JoinGroup" || exchange.api == "ConsumerGroupHeartbeat");
+      return exchange.client == start->node && exchange.at >= start->at && operation_of(exchange) == Operation::kJoin;
     });
     if (joined != record.exchanges.end() && (next == record.events.end() || joined->at < next->at))
       startup = joined->at - start->at;

@@ -76,7 +76,7 @@ std::vector<SweptStep> swept_steps(const scenarios::Scenario& base, const Record
         scenarios::Scenario& scenario = swept.back().runs.emplace_back(base);
         scenario.name = scenarios::as_scenario_name(fmt::format("{} {} {}", base.name, fault.kind, name));
         scenario.summary = fmt::format("The fault `{}` hits a worker {}.", fault.kind, name);
-        if (taken->second == 0 || step.api == "JoinGroup" || step.api == "SyncGroup") add_restart(scenario, fault_free);
+        if (taken->second == 0 || step.of_start) add_restart(scenario, fault_free);
         scenario.faults.faults.push_back(fault_on("step", trigger, fault, "here"));
       }
     }

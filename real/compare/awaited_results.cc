@@ -10,6 +10,7 @@
 #include "real/compare/hops.h"
 #include "real/record/flink_events.h"
 #include "real/record/flow.h"
+#include "real/record/operation.h"
 
 namespace wavetank::real {
 namespace {
@@ -20,7 +21,7 @@ bool can_wait_in_store(const ApplicationSpec& spec, const Record& record) {
   const auto holds_rows = [](const Stream& stream) { return stream.kind == Stream::Kind::kRows; };
   const auto stores = std::ranges::count_if(spec.services, is_store);
   const bool has_further_target = stores > 1 || std::ranges::any_of(spec.services, &ServiceSpec::http) ||
-                                  std::ranges::count(record.exchanges, "Produce", &Exchange::api) != 0;
+                                  std::ranges::count(record.exchanges, Operation::kWrite, operation_of) != 0;
   const Flow flow = flow_of(record);
   return ((stores > 0 || std::ranges::any_of(record.streams, holds_rows)) && has_further_target) ||
          std::ranges::any_of(flow.programs, [](const auto& program) { return program.second.reads.empty(); });

@@ -140,6 +140,12 @@ bool reaches_broker(const faults::KafkaError& error) {
                                                   "Metadata", "FindCoordinator"});
 }
 
+std::optional<Treatment> kafka_treatment(const Exchange& request, const faults::Rejection& rejection) {
+  const faults::KafkaError* const error = faults::find_kafka_error(request.api, rejection.error, rejection.acted);
+  if (error == nullptr || !can_answer(*error, request)) return std::nullopt;
+  return reaches_broker(*error) ? Treatment::kPassed : Treatment::kRejected;
+}
+
 Duration time_until(const faults::KafkaError& error, const Exchange& request) {
   return error.name == "REQUEST_TIMED_OUT" ? request.milliseconds("TimeoutMs") : 0_s;
 }

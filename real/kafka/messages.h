@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "faults/kafka_errors.h"
+#include "faults/link_rule.h"
 #include "real/kafka/definitions.h"
 #include "real/record/record.h"
 
@@ -15,6 +16,8 @@ namespace wavetank::real {
 bool can_answer(const faults::KafkaError& error, const Exchange& request);
 /// Whether the broker gets the request: it is to act on it, or the request changes nothing.
 bool reaches_broker(const faults::KafkaError& error);
+/// As Protocol::treatment_for().
+std::optional<Treatment> kafka_treatment(const Exchange& request, const faults::Rejection& rejection);
 /// How long a real broker takes to give the error.
 Duration time_until(const faults::KafkaError& error, const Exchange& request);
 

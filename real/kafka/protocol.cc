@@ -22,7 +22,7 @@ constexpr int16_t kIllegalSaslState = 34;
 
 }  // namespace
 
-void require_plaintext(const Exchange& exchange, const std::string& client) {
+void KafkaProtocol::require_readable(const Exchange& exchange, const std::string& client) const {
   const bool tls = exchange.api == kTlsHandshake;
   if (tls || (exchange.api == "SaslHandshake" && exchange.error == kIllegalSaslState))
     abandon(fmt::format("{} connects to Kafka with {}, but the test's brokers have neither TLS nor authentication",
@@ -56,14 +56,20 @@ Exchange KafkaProtocol::note_request(std::string_view content) {
   return unanswered_.back().request;
 }
 
-void KafkaProtocol::reject(Frame& request, const faults::KafkaError& error) {
+std::optional<Treatment> KafkaProtocol::treatment_for(const Exchange& request, const faults::Rejection& error) const {
+  return kafka_treatment(request, error);
+}
+
+void KafkaProtocol::reject(Frame& request, const faults::Rejection& rejection) {
+  const faults::KafkaError* const error =
+      faults::find_kafka_error(request.exchange.api, rejection.error, rejection.acted);
   const auto asked = std::find_if(unanswered_.rbegin(), unanswered_.rend(), [&](const Unanswered& each) {
     return each.request.correlation == request.exchange.correlation;
   });
-  if (asked == unanswered_.rend()) return;
-  asked->error = &error;
-  if (!reaches_broker(error))
-    request.bytes = substitute_request(describer_.definitions(), asked->request, error, std::move(request.bytes));
+  if (asked == unanswered_.rend() || error == nullptr) return;
+  asked->error = error;
+  if (!reaches_broker(*error))
+    request.bytes = substitute_request(describer_.definitions(), asked->request, *error, std::move(request.bytes));
 }
 
 Frame KafkaProtocol::match_reply(std::string_view bytes) {

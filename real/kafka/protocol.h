@@ -5,13 +5,11 @@
 #include <deque>
 #include <string>
 
+#include "faults/kafka_errors.h"
 #include "real/kafka/description.h"
 #include "real/proxy/protocol.h"
 
 namespace wavetank::real {
-
-/// Abandons the run if the exchange shows that `client` wants TLS or SASL, because it would retry without end.
-void require_plaintext(const Exchange& exchange, const std::string& client);
 
 class KafkaProtocol final : public Protocol {
  public:
@@ -22,8 +20,11 @@ class KafkaProtocol final : public Protocol {
 
   /// A frame's bytes include the size prefix. A reply without a request has no `api`.
   std::optional<std::vector<Frame>> read(bool from_server, std::string_view bytes) override;
+  /// A client that wants TLS or SASL would retry without end.
+  void require_readable(const Exchange& exchange, const std::string& client) const override;
+  std::optional<Treatment> treatment_for(const Exchange& request, const faults::Rejection& error) const override;
   /// A request on which the broker must not act gets a substitute, which keeps the order of the replies.
-  void reject(Frame& request, const faults::KafkaError& error) override;
+  void reject(Frame& request, const faults::Rejection& rejection) override;
 
  private:
   struct Unanswered {

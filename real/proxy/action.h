@@ -1,7 +1,9 @@
 // Action: what the relay does with one frame.
 #pragma once
 
-#include "faults/kafka_errors.h"
+#include <optional>
+
+#include "faults/link_rule.h"
 #include "real/record/record.h"
 
 namespace wavetank::real {
@@ -11,9 +13,9 @@ namespace wavetank::real {
 struct Action {
   Treatment treatment = Treatment::kPassed;
   Duration delay = {};
-  const void* cause = nullptr;                ///< of a drop or a hold: identifies the fault
-  const faults::KafkaError* error = nullptr;  ///< with which a request is to be answered
-  bool disconnect = false;                    ///< the client's end is reset; what the relay has is still delivered
+  const void* cause = nullptr;                      ///< of a drop or a hold: identifies the fault
+  std::optional<faults::Rejection> rejection = {};  ///< with which a request is to be answered
+  bool disconnect = false;  ///< the client's end is reset; what the relay has is still delivered
 };
 
 }  // namespace wavetank::real

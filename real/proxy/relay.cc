@@ -125,10 +125,11 @@ struct Relay::Connection {
     frame.exchange.connection = number;
     frame.behind = from.queue.last_hold();
     frame.orphaned = &from == &server && client.ended;
+    frame.protocol = protocol.get();
     const Action action = relay.rules_.decide(frame);
     from.dropping = action.treatment == Treatment::kDropped;
     if (from.dropping) return void(drop_causes.insert(action.cause));
-    if (action.error != nullptr) protocol->reject(frame, *action.error);
+    if (action.rejection) protocol->reject(frame, *action.rejection);
     from.queue.push({relay.loop_.now() + action.delay, std::move(frame.bytes),
                      action.treatment == Treatment::kHeld ? action.cause : nullptr});
     if (action.disconnect) client.socket->reset();

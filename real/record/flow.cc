@@ -1,9 +1,11 @@
-// A Fetch links a program to its topic even if it brings no record.
+// A fetch links a program to its topic even if it brings no record.
 #include "real/record/flow.h"
 
 #include <algorithm>
 #include <utility>
 #include <vector>
+
+#include "real/record/operation.h"
 
 namespace wavetank::real {
 
@@ -49,9 +51,10 @@ Flow flow_of(const Record& record) {
     if (each.reply || !nodes[each.client].in_pipeline || each.server >= nodes.size()) continue;
     Flow::Links& own = flow.programs[nodes[each.client].role];
     if (nodes[each.server].kind() != NodeKind::kBroker) own.calls.insert(nodes[each.server].role);
-    if (each.api != "Produce" && each.api != "Fetch" && each.api != "ShareFetch") continue;
+    const Operation operation = operation_of(each);
+    if (operation != Operation::kWrite && operation != Operation::kFetch && operation != Operation::kReceive) continue;
     for (const PartitionEntry& entry : each.partitions)
-      if (!entry.topic.empty()) (each.api == "Produce" ? own.writes : own.reads).insert(entry.topic);
+      if (!entry.topic.empty()) (operation == Operation::kWrite ? own.writes : own.reads).insert(entry.topic);
   }
   return flow;
 }
@@ -121,7 +124,7 @@ bool awaits_polling_round(const Record& record) {
   return std::ranges::any_of(polling_programs(record), [&](const std::string& program) {
     Time busy = record.ending.caught_up;
     for (const Exchange& each : record.exchanges)
-      if (each.api == "Produce" && record.header.nodes[each.client].role == program)
+      if (operation_of(each) == Operation::kWrite && record.header.nodes[each.client].role == program)
         busy = std::max(busy, each.at + 1_s);
     const auto polls = polls_of(record, program);
     if (std::ranges::any_of(polls, [&](const auto& entry) { return follows_input(record, entry.second); }))

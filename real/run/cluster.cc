@@ -4,9 +4,8 @@
 #include <algorithm>
 
 #include "env/check.h"
-#include "real/kafka/messages.h"
-#include "real/kafka/protocol.h"
 #include "real/progress/obstacles.h"
+#include "real/record/operation.h"
 #include "real/run/machines.h"
 
 namespace wavetank::real {
@@ -19,7 +18,7 @@ constexpr Duration kShortestClientTimeout = 1_s;
 bool is_service_message(const Exchange& exchange) { return exchange.api == kServiceApi || !exchange.inputs.empty(); }
 
 bool fetches_changelog(const Exchange& exchange) {
-  return exchange.api == "Fetch" && !exchange.reply &&
+  return operation_of(exchange) == Operation::kFetch && !exchange.reply &&
          std::ranges::any_of(exchange.partitions,
                              [](const PartitionEntry& each) { return names_changelog(each.topic); });
 }
@@ -274,7 +273,7 @@ bool ProcessCluster::holds(NodeId from, NodeId to) const {
 
 Action ProcessCluster::decide(Frame& frame) {
   Exchange& exchange = frame.exchange;
-  require_plaintext(exchange, specs_[exchange.client].name);
+  frame.protocol->require_readable(exchange, specs_[exchange.client].name);
   if (exchange.api.empty() && exchange.inputs.empty()) return {};
   // Wavetank reads tables and sends input through the relay too, and that is no step of the application.
   if (is_test_client(kind_of_role(specs_[exchange.client].role))) return {};
@@ -329,11 +328,13 @@ void ProcessCluster::client_left(uint32_t connection) {
   announce_abandoned([&](const Hold& hold) { return hold.request.connection == connection; });
 }
 
-/// A worker may have several producers, and only the writes of the same one are exposed to its late EndTxn.
+/// A worker may have several producers, and only the writes of the same one are exposed to the late end of its
+/// transaction.
 bool ProcessCluster::follows_held_end(const Exchange& exchange) const {
-  return exchange.api == "Produce" && exchange.reply && exchange.any_error() == 0 &&
+  return operation_of(exchange) == Operation::kWrite && exchange.reply && exchange.any_error() == 0 &&
          std::ranges::any_of(holds_, [&](const Hold& hold) {
-           return hold.request.api == "EndTxn" && hold.request.transaction == exchange.transaction;
+           return operation_of(hold.request) == Operation::kEndTransaction &&
+                  hold.request.transaction == exchange.transaction;
          });
 }
 
@@ -361,25 +362,23 @@ Action ProcessCluster::action_for(NodeId from, NodeId to, const Frame& frame) {
     return {Treatment::kDropped};
   for (const std::string_view name : rules_.empty() ? std::vector<std::string_view>() : names) {
     const Message message{message_type(name), {}, Bytes::copy_of(frame.bytes)};
-    if (const Action action = action_of_rules({{from}, {to}, message, now()}, frame.exchange);
-        action.treatment != Treatment::kPassed || action.error != nullptr)
+    if (const Action action = action_of_rules({{from}, {to}, message, now()}, frame);
+        action.treatment != Treatment::kPassed || action.rejection)
       return action;
   }
   return {};
 }
 
-Action ProcessCluster::action_of_rules(const MessageInFlight& flight, const Exchange& exchange) {
+Action ProcessCluster::action_of_rules(const MessageInFlight& flight, const Frame& frame) {
   Action sum;
   for (faults::LinkRule* rule : rules_) {
     if (rule->limit() || !rule->covers(flight.from.node, flight.to.node)) continue;
     const faults::ProxyAction* const proxy = rule->proxy_action();
     if (proxy != nullptr && !proxy->rejection && rule->selects(flight))
-      return {Treatment::kHeld, {}, rule, nullptr, proxy->disconnect};
+      return {Treatment::kHeld, {}, rule, std::nullopt, proxy->disconnect};
     if (proxy != nullptr && proxy->rejection) {
-      const faults::KafkaError* const error =
-          faults::find_kafka_error(exchange.api, proxy->rejection->error, proxy->rejection->acted);
-      if (error != nullptr && can_answer(*error, exchange) && rule->selects(flight))
-        return {.treatment = reaches_broker(*error) ? Treatment::kPassed : Treatment::kRejected, .error = error};
+      const std::optional<Treatment> treatment = frame.protocol->treatment_for(frame.exchange, *proxy->rejection);
+      if (treatment && rule->selects(flight)) return {.treatment = *treatment, .rejection = proxy->rejection};
     }
     const RuleAction action = rule->judge(flight);
     if (action.kind == RuleAction::Kind::kDrop) return {Treatment::kDropped, {}, rule};

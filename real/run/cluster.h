@@ -150,7 +150,7 @@ class ProcessCluster final : public Cluster, private RelayRules {
   bool holds(NodeId from, NodeId to) const override;
   void client_left(uint32_t connection) override;
   Action action_for(NodeId from, NodeId to, const Frame& frame);
-  Action action_of_rules(const MessageInFlight& flight, const Exchange& exchange);
+  Action action_of_rules(const MessageInFlight& flight, const Frame& frame);
   std::vector<std::string_view> names_of(const Exchange& exchange) const;
   void announce(std::string_view step, NodeId from, NodeId to);
   bool follows_held_end(const Exchange& exchange) const;

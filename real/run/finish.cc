@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "real/record/operation.h"
+
 namespace wavetank::real {
 namespace {
 
@@ -12,7 +14,7 @@ constexpr Duration kLongestSurveyPeriod = 2_s;
 bool has_committed_since(const Record& record, Time since, NodeId node) {
   const std::vector<Exchange>& all = record.exchanges;
   return std::any_of(std::ranges::lower_bound(all, since, {}, &Exchange::at), all.end(), [&](const Exchange& each) {
-    return each.client == node && each.reply && each.api.ends_with("OffsetCommit") && each.any_error() == 0;
+    return each.client == node && each.reply && operation_of(each) == Operation::kAcknowledge && each.any_error() == 0;
   });
 }
 
@@ -96,7 +98,7 @@ bool may_have_outbox(const Record& record, const Setup& setup) {
   const auto stores = std::ranges::count_if(setup.roles, is_store);
   return (stores > 0 || std::ranges::any_of(record.streams, holds_rows)) &&
          (stores > 1 || std::ranges::any_of(setup.roles, is_endpoint) ||
-          std::ranges::find(record.exchanges, "Produce", &Exchange::api) != record.exchanges.end());
+          std::ranges::find(record.exchanges, Operation::kWrite, operation_of) != record.exchanges.end());
 }
 
 DataVerdict await_finish(Deployment& deployment, const FinishTerms& terms,

@@ -5,6 +5,8 @@
 #include <set>
 #include <tuple>
 
+#include "real/record/operation.h"
+
 namespace wavetank::real {
 namespace {
 
@@ -74,7 +76,7 @@ void InputFeeder::finish_preloading() {
     site_.pause(site_.setup.preload_settle);
     for (; next < record.exchanges.size(); ++next)
       if (const Exchange& each = record.exchanges[next];
-          !each.reply && (each.api == "Fetch" || each.api.ends_with("OffsetCommit")))
+          !each.reply && (operation_of(each) == Operation::kFetch || operation_of(each) == Operation::kAcknowledge))
         for (const PartitionEntry& entry : each.partitions)
           positions.insert({each.client, each.api, {entry.topic, entry.partition}, entry.offset});
   }

@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "real/record/operation.h"
+
 namespace wavetank::real {
 namespace {
 
@@ -13,7 +15,7 @@ std::map<std::pair<int32_t, int64_t>, Time> batch_times(const Record& record, co
   std::map<std::pair<int32_t, int64_t>, Time> times;
   for (const Exchange& exchange : record.exchanges)
     for (const PartitionEntry& entry : exchange.partitions)
-      if (exchange.reply && entry.topic == topic && entry.error == 0 && exchange.api == "Produce")
+      if (exchange.reply && entry.topic == topic && entry.error == 0 && operation_of(exchange) == Operation::kWrite)
         times.try_emplace({entry.partition, entry.offset}, exchange.at);
   return times;
 }

@@ -32,7 +32,7 @@ class Rejection : public testing::Test {
 
   Frame rejected(bool acted) {
     Frame request = read(false, commit_request(5));
-    protocol_.reject(request, *faults::find_kafka_error("OffsetCommit", "NOT_COORDINATOR", acted));
+    protocol_.reject(request, {"NOT_COORDINATOR", acted});
     return request;
   }
 

@@ -1,6 +1,7 @@
 // Wavetank's own clients reach the stand-in's logs directly.
 #include <utility>
 
+#include "real/kafka/messages.h"
 #include "real/kafka/servers.h"
 #include "real/proxy/protocol.h"
 #include "tests/stand_in/kafka.h"
@@ -87,8 +88,12 @@ class PacketProtocol final : public Protocol {
     for (const auto& [own, packet] : packets_.read(bytes)) frames.push_back({own, packet->exchange});
     return frames;
   }
-  void reject(Frame& request, const faults::KafkaError& error) override {
-    packets_.read(request.bytes).at(0).second->injected = &error;
+  std::optional<Treatment> treatment_for(const Exchange& request, const faults::Rejection& error) const override {
+    return kafka_treatment(request, error);
+  }
+  void reject(Frame& request, const faults::Rejection& error) override {
+    packets_.read(request.bytes).at(0).second->injected =
+        faults::find_kafka_error(request.exchange.api, error.error, error.acted);
   }
 
  private:

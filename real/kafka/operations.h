@@ -1,0 +1,13 @@
+// The operations of Kafka's requests.
+#pragma once
+
+#include <string_view>
+
+#include "real/record/operation.h"
+
+namespace wavetank::real {
+
+/// `api` is as in Exchange.
+Operation kafka_operation(std::string_view api);
+
+}  // namespace wavetank::real
