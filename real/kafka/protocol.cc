@@ -61,15 +61,14 @@ std::optional<Treatment> KafkaProtocol::treatment_for(const Exchange& request, c
 }
 
 void KafkaProtocol::reject(Frame& request, const faults::Rejection& rejection) {
-  const faults::KafkaError* const error =
-      faults::find_kafka_error(request.exchange.api, rejection.error, rejection.acted);
   const auto asked = std::find_if(unanswered_.rbegin(), unanswered_.rend(), [&](const Unanswered& each) {
     return each.request.correlation == request.exchange.correlation;
   });
-  if (asked == unanswered_.rend() || error == nullptr) return;
-  asked->error = error;
-  if (!reaches_broker(*error))
-    request.bytes = substitute_request(describer_.definitions(), asked->request, *error, std::move(request.bytes));
+  if (asked == unanswered_.rend()) return;
+  asked->error = faults::find_kafka_error(asked->request.api, rejection.error, rejection.acted);
+  if (asked->error != nullptr && !reaches_broker(*asked->error))
+    request.bytes =
+        substitute_request(describer_.definitions(), asked->request, *asked->error, std::move(request.bytes));
 }
 
 Frame KafkaProtocol::match_reply(std::string_view bytes) {

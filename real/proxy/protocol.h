@@ -36,7 +36,7 @@ class Protocol {
     return std::nullopt;
   }
   /// Makes `error` the reply to a request that read() has just returned, and that has a treatment_for() it. May replace
-  /// the request's bytes.
+  /// the request's bytes. The exchange's texts may have been moved into the record.
   virtual void reject(Frame& /*request*/, const faults::Rejection& /*error*/) {}
 };
 

@@ -92,8 +92,8 @@ class PacketProtocol final : public Protocol {
     return kafka_treatment(request, error);
   }
   void reject(Frame& request, const faults::Rejection& error) override {
-    packets_.read(request.bytes).at(0).second->injected =
-        faults::find_kafka_error(request.exchange.api, error.error, error.acted);
+    Packet& packet = *packets_.read(request.bytes).at(0).second;
+    packet.injected = faults::find_kafka_error(packet.exchange.api, error.error, error.acted);
   }
 
  private:
