@@ -5,15 +5,13 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <fstream>
 
 #include "real/application/duplicated_input.h"
 #include "real/compare/awaited_results.h"
 #include "real/compare/hops.h"
 #include "real/compare/verdict.h"
-#include "real/flink/cluster.h"
-#include "real/flink/installation.h"
 #include "real/judge/client_facts.h"
+#include "real/kafka/servers.h"
 #include "real/progress/obstacles.h"
 #include "real/record/flow.h"
 #include "real/run/problems.h"
@@ -24,6 +22,7 @@
 #include "real/services/http_endpoint.h"
 #include "real/services/registry_service.h"
 #include "real/services/stores.h"
+#include "real/spec/engine.h"
 #include "scenarios/text/reader.h"
 #include "scenarios/text/real_section.h"
 #include "wavetank/system.h"
@@ -49,18 +48,17 @@ bool is_framework_topic(const std::string& topic, const Activity& activity) {
           std::ranges::any_of(activity.written(), is_mirror_makers, &TopicPartition::topic));
 }
 
-KafkaSetup application_kafka(const scenarios::Scenario& scenario, const ApplicationSpec& spec, const Setup& setup) {
+KafkaSetup application_kafka(const scenarios::Scenario& scenario, const ApplicationSpec& spec, const Setup& setup,
+                             const BrokerNeeds& needs) {
   BrokerSettings brokers{spec.kafka.brokers, std::min(spec.kafka.brokers, kMostReplicas)};
   brokers.min_in_sync = brokers.replicas / 2 + (brokers.replicas % 2);
   // This only shortens the wait of an empty group. A member can miss the first rebalance with any delay.
   brokers.timers.initial_rebalance_delay = 500_ms;
   brokers.further = {fmt::format("num.partitions={}", setup.default_partitions)};
   // Repetitions can advance a timestamp into the future, of which Kafka 4 accepts only an hour.
-  // Flink's sink stamps its results with their event time.
-  if (spec.flink.given() || std::ranges::any_of(spec.inputs, &InputSpec::keep_timestamps))
+  if (needs.future_timestamps || std::ranges::any_of(spec.inputs, &InputSpec::keep_timestamps))
     brokers.further.push_back(fmt::format("log.message.timestamp.after.max.ms={}", INT64_MAX));
-  // The default of Flink's Kafka sink is above the brokers' default limit.
-  if (spec.flink.given()) brokers.further.emplace_back("transaction.max.timeout.ms=3600000");
+  brokers.further.insert(brokers.further.end(), needs.properties.begin(), needs.properties.end());
   brokers.further.insert(brokers.further.end(), spec.kafka.properties.begin(), spec.kafka.properties.end());
   return {.properties = cluster_properties(brokers),
           .combined = spec.kafka.brokers == 1 && !may_disturb_kafka(scenario.faults, setup.roster),
@@ -72,12 +70,12 @@ KafkaSetup application_kafka(const scenarios::Scenario& scenario, const Applicat
 class ApplicationExperiment final : public Experiment {
  public:
   ApplicationExperiment(const scenarios::Scenario& scenario, const ApplicationRun& run)
-      : Experiment(scenario), spec_(*application_of(scenario)), run_(run) {}
+      : Experiment(scenario), spec_(*application_of(scenario)), run_(run), engine_(engine_of(scenario)) {}
 
   std::vector<scenarios::Problem> problems(bool isolated) const override {
-    if (!spec_.flink.problems.empty()) return spec_.flink.problems;
+    if (std::vector<scenarios::Problem> unread = engine_->configuration_problems(); !unread.empty()) return unread;
     ProblemList problems(scenario());
-    if (spec_.flink.given()) check_flink_job(problems, isolated);
+    engine_->check(problems, isolated);
     if (std::error_code ignored; !std::filesystem::is_directory(spec_.directory, ignored))
       problems.refuse("directory", fmt::format("the folder {} does not exist", spec_.directory));
     if (const auto schemas = read_schemas(spec_); !schemas) problems.refuse("outputs", schemas.error().message);
@@ -127,7 +125,7 @@ class ApplicationExperiment final : public Experiment {
       if (output.partitions != 0) setup.topics.push_back({output.name, output.partitions});
     setup.default_partitions = setup.topics.empty() ? kDefaultPartitions : setup.topics.front().partitions;
     setup.preload_settle = spec_.settle;
-    if (spec_.kafka.enabled) setup.kafka = application_kafka(scenario(), spec_, setup);
+    if (spec_.kafka.enabled) setup.kafka = application_kafka(scenario(), spec_, setup, engine_->broker_needs());
     for (const ServiceSpec& service : spec_.services) {
       RoleSetup& role = setup.roles.emplace_back(RoleSetup{service.name,
                                                            {service.command, service.env, spec_.directory, true},
@@ -138,10 +136,7 @@ class ApplicationExperiment final : public Experiment {
       role.relayed = !role.http;
     }
     add_programs(setup);
-    if (spec_.flink.given()) add_flink_roles(spec_.flink, spec_.directory, scenario().faults, setup);
-    // By default, Flink's file sink closes a part after up to two minutes, and commits it with the next checkpoint.
-    if (setup.flink && !std::ranges::all_of(spec_.outputs, [](const OutputSpec& each) { return each.file.empty(); }))
-      setup.settle = std::max(setup.settle, 120_s + setup.flink->checkpoint_interval * 2);
+    engine_->add_to(setup);
     add_request_inputs(spec_, setup);
     std::vector<Alias> taken = setup.kafka.aliases;
     for (RoleSetup& role : setup.roles) {
@@ -190,19 +185,13 @@ class ApplicationExperiment final : public Experiment {
       if (service.http) outputs.insert(outputs.end() - stores, http_endpoint(site, role));
       if (service.schema_registry) outputs.insert(outputs.begin(), registry_service(site, role, spec_));
     }
-    if (spec_.flink.given()) outputs.push_back(flink_control(site, spec_.flink));
+    if (std::unique_ptr<Output> control = engine_->control(site)) outputs.push_back(std::move(control));
     return outputs;
   }
 
   void prepare(Record& record) const override {
     scenarios::Scenario stored = scenario();
-    if (FlinkSpec& flink = application_of(stored)->flink; flink.given()) {
-      record.header.flink_version = find_flink(flink.version).value_or(FlinkInstallation()).version;
-      record.header.checkpoint_interval = flink.facts.checkpoint_interval;
-      // A record has the same nodes where the configuration file is missing.
-      flink.taskmanagers = flink.facts.taskmanagers;
-      if (flink.facts.high_availability) flink.properties.emplace_back("high-availability.type=zookeeper");
-    }
+    engine_->prepare(record.header, *application_of(stored));
     record.header.scenario = scenarios::without_env_values(scenarios::write_scenario(stored));
     record.streams = run_.references;
     for (const InputSpec& input : spec_.inputs)
@@ -254,15 +243,6 @@ class ApplicationExperiment final : public Experiment {
   }
 
  private:
-  void check_flink_job(ProblemList& problems, bool isolated) const {
-    if (!isolated)
-      problems.refuse("flink", "the nodes of a Flink cluster need networks of their own", "remove --no-isolation");
-    for (const std::string& jar : flink_job_jars(spec_.flink, spec_.directory))
-      if (std::string magic(2, ' '); !std::ifstream(jar).read(magic.data(), 2) || magic != "PK")
-        problems.refuse("flink", fmt::format("cannot read {} as a jar", jar),
-                        "build the job first, as with `mvn package`");
-  }
-
   std::string directory_of(const ProgramSpec& program) const {
     return program.directory.empty() ? spec_.directory
                                      : (std::filesystem::path(spec_.directory) / program.directory).string();
@@ -293,6 +273,7 @@ class ApplicationExperiment final : public Experiment {
 
   const ApplicationSpec& spec_;
   const ApplicationRun& run_;
+  std::unique_ptr<Engine> engine_;
 };
 
 }  // namespace

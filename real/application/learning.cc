@@ -6,41 +6,15 @@
 
 #include <algorithm>
 #include <iterator>
-#include <map>
 
 #include "env/check.h"
 #include "real/judge/client_facts.h"
 #include "real/judge/judge.h"
+#include "real/judge/review.h"
 #include "real/judge/strict.h"
 #include "real/record/flow.h"
 
 namespace wavetank::real {
-namespace {
-
-/// A consumer that is told that one of its topics does not exist may not ask again for minutes. "" if there is none.
-std::string missed_topic(const Record& record, const std::string& consequence) {
-  constexpr int16_t kUnknownTopicOrPartition = 3;
-  const std::vector<RecordedNode>& nodes = record.header.nodes;
-  const Activity activity = Activity::replay(record);
-  std::map<std::pair<std::string, std::string>, NodeId> refused;  // by role and topic
-  std::set<std::pair<std::string, std::string>> used;
-  for (const Exchange& each : record.exchanges)
-    for (const PartitionEntry& entry : each.partitions)
-      if (each.api != "Metadata")
-        used.emplace(nodes[each.client].role, entry.topic);
-      else if (entry.error == kUnknownTopicOrPartition && (nodes[each.client].in_pipeline || !consequence.empty()))
-        refused.try_emplace({nodes[each.client].role, entry.topic}, each.client);
-  for (const auto& [key, node] : refused)
-    if (!used.contains(key) && std::ranges::count(activity.written(), key.second, &TopicPartition::topic) != 0)
-      return fmt::format(
-          "{0}{1} never fetched the topic {2}\nIt asked for the topic before another program wrote to it, and was told "
-          "UNKNOWN_TOPIC_OR_PARTITION. To create the topic first, add `{2}: {{partitions: 4, guarantee: none}}` to "
-          "`outputs`.\n{3}",
-          consequence, nodes[node].name, key.second, record.log_tail(node));
-  return {};
-}
-
-}  // namespace
 
 StrictOutputs strict_in_all(const Experiment& experiment, const FaultFreeRecords& records) {
   const auto met_in = [&](const Record& record) {
@@ -109,15 +83,13 @@ std::string lack_of_results(const Learning& learning, const Record& first) {
   std::vector<std::string> empty;
   for (const Stream& each : learning.run.references)
     if (each.reference == 1 && !was_written(each) && !names_dead_letters(each.name)) empty.push_back(each.name);
+  const Review& review = review_of(first);
   const std::string silent = fmt::format("nothing was written to the output {}", fmt::join(empty, " or "));
-  if (std::string missed = missed_topic(first, empty.empty() ? "" : silent + ", and "); !missed.empty()) return missed;
+  if (std::string missed = review.missed_topic(first, empty.empty() ? "" : silent + ", and "); !missed.empty())
+    return missed;
   if (std::ranges::any_of(learning.run.references, was_written) && std::ranges::any_of(learning.outputs, holds_results))
     return {};
-  std::string logs =
-      first.header.flink_version.empty()
-          ? ""
-          : "An event-time window closes only if time advances in every partition, and each source task has one. Set "
-            "--partitions to the job's parallelism, and repeat the sample with --records and --event-time.\n";
+  std::string logs = review.notes(first.header).silence_advice;
   for (NodeId node = 0; node < first.header.nodes.size(); ++node)
     if (const RecordedNode& own = first.header.nodes[node]; own.is_program() && own.name == own.role + "-1")
       logs += first.log_tail(node);

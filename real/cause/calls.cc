@@ -192,4 +192,8 @@ const ProcessEvent* Calls::end_of(Incarnation process) const {
   return found == ends_.end() ? nullptr : found->second;
 }
 
+bool may_have_failed(const Call& call) {
+  return !call.acknowledged() || call.done() + call.reply->delay > call.sent() + 1_s;
+}
+
 }  // namespace wavetank::real

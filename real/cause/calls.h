@@ -132,6 +132,8 @@ class Calls {
   std::map<Incarnation, const ProcessEvent*> ends_;
 };
 
+/// Whether a call has failed, or has taken so long that its client may have taken it for failed.
+bool may_have_failed(const Call& call);
 /// A process may have several producers, each with its own transactional id and epochs.
 bool same_producer(const Call& one, const Call& other);
 inline bool commits_transaction(const Call* end) { return end != nullptr && end->request->field("Committed") == "1"; }

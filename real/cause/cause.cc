@@ -7,10 +7,11 @@
 #include <map>
 #include <tuple>
 
-#include "real/cause/flink.h"
 #include "real/cause/history.h"
 #include "real/cause/known_patterns.h"
 #include "real/cause/patterns.h"
+#include "real/flink/analysis/causes.h"
+#include "real/kafka/causes/patterns.h"
 #include "real/measurement.h"
 #include "real/proxy/protocol.h"
 

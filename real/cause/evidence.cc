@@ -4,7 +4,6 @@
 #include <algorithm>
 
 #include "real/cause/lost_batches.h"
-#include "real/cause/replays.h"
 
 namespace wavetank::real {
 namespace {
@@ -70,11 +69,6 @@ const LostBatches& Evidence::lost_batches(const std::string& output) const {
   std::shared_ptr<const LostBatches>& known = lost_batches_[output];
   if (known == nullptr) known = std::make_shared<LostBatches>(*this, output);
   return *known;
-}
-
-const ReplayReview& Evidence::replays() const {
-  if (replays_ == nullptr) replays_ = std::make_shared<ReplayReview>(calls);
-  return *replays_;
 }
 
 const std::vector<StoredRecord>& records_of(const Record& record, const std::string& output, uint32_t reference) {

@@ -48,6 +48,7 @@ class Evidence {
 
   const OutputTrace& trace(const std::string& output) const;
   const LostBatches& lost_batches(const std::string& output) const;
+  /// Defined with Kafka's patterns, which are its only users.
   const ReplayReview& replays() const;
 
   const Calls& calls;

@@ -8,7 +8,7 @@
 
 #include "real/cause/known_patterns.h"
 #include "real/compare/hops.h"
-#include "real/record/flink_events.h"
+#include "real/progress/activity.h"
 #include "real/record/flow.h"
 #include "real/record/operation.h"
 
@@ -27,9 +27,9 @@ bool can_wait_in_store(const ApplicationSpec& spec, const Record& record) {
          std::ranges::any_of(flow.programs, [](const auto& program) { return program.second.reads.empty(); });
 }
 
-/// The application has caught up, so any committed offsets cover the whole input, and so does a Flink job's checkpoint.
+/// The application has caught up, so any committed offsets cover the whole input, and so does an engine's checkpoint.
 bool may_still_come(const ApplicationSpec& spec, const Record& record) {
-  if (last_named(flink_events(record), "checkpoint.completed") != nullptr) return false;
+  if (Activity::replay(record).tracker().job().has_checkpoint) return false;
   const auto is_request = [](const InputEntry& each) { return each.request.has_value(); };
   return record.ending.survey.offsets.empty() || std::ranges::any_of(record.input, is_request) ||
          can_wait_in_store(spec, record);

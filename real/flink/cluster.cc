@@ -10,6 +10,8 @@
 
 #include "env/text.h"
 #include "io/output_file.h"
+#include "real/flink/analysis/events.h"
+#include "real/flink/analysis/tracker.h"
 #include "real/flink/connectors.h"
 #include "real/flink/installation.h"
 #include "real/flink/settings.h"
@@ -25,9 +27,37 @@ constexpr uint16_t kZooKeeperClientPort = 2181;
 /// A job may fail until a topic that it has asked for is created.
 constexpr uint32_t kMostRestartsBeforeInput = 4;
 
+/// The jars that a command names by their absolute paths, also within a class path.
+std::vector<std::filesystem::path> jars_of(const Command& command) {
+  std::vector<std::filesystem::path> jars;
+  for (const std::string& argument : command.arguments) {
+    std::istringstream paths(argument);
+    for (std::string path; std::getline(paths, path, ':');)
+      if (path.starts_with('/') && path.ends_with(".jar")) jars.emplace_back(path);
+  }
+  return jars;
+}
+
+/// The TaskManagers get enough slots for every `rescale` of the plan.
+FlinkFacts with_rescale_slots(FlinkFacts facts, const faults::FaultPlan& plan) {
+  for (const faults::Fault& fault : plan.faults)
+    for (const Setting& argument : fault.arguments)
+      if (uint32_t wanted = 0;
+          fault.kind == "rescale" && argument.key == "parallelism" && parse_option(argument.values.at(0), wanted))
+        facts.slots = std::max(facts.slots, (wanted + facts.taskmanagers - 1) / facts.taskmanagers);
+  return facts;
+}
+
+EventReader flink_event_reader(bool job_manager) {
+  return [log = FlinkLog(), job_manager](std::string_view line, std::vector<ProcessEvent>& events) mutable {
+    return log.read(line, job_manager, events);
+  };
+}
+
 class FlinkControl final : public Output, private BuiltInServer {
  public:
-  FlinkControl(Site& site, const FlinkSpec& spec) : site_(site) {
+  FlinkControl(Site& site, const FlinkSpec& spec, const faults::FaultPlan& plan)
+      : site_(site), facts_(with_rescale_slots(spec.facts, plan)) {
     const FlinkClusterSettings settings = flink_cluster_settings(spec, facts_);
     header().replaced_settings = settings.replaced;
     header().flink_facts =
@@ -63,6 +93,12 @@ class FlinkControl final : public Output, private BuiltInServer {
     survey.awaited_server = coordinator_;
   }
 
+  /// Flink has yet to notice a failure, restart, and complete a checkpoint. One that a fault has hit may first expire.
+  Duration recovery_allowance() const override {
+    return facts_.heartbeat_timeout + facts_.restart_delay + facts_.checkpoint_interval * 2 +
+           (flink_progress(site_.activity()).pending.empty() ? 0_s : facts_.checkpoint_timeout);
+  }
+
   std::vector<Stream> read_back() override { return {}; }
 
  private:
@@ -74,7 +110,7 @@ class FlinkControl final : public Output, private BuiltInServer {
   }
 
   void check_job() {
-    const FlinkProgress& job = site_.activity().flink();
+    const FlinkProgress& job = flink_progress(site_.activity());
     if (job.submitted && !std::exchange(compared_, true)) compare_with_code();
     if (!site_.input_began) early_restarts_ = job.restarts;
     if ((job.failed || job.restarts > std::min(early_restarts_, kMostRestartsBeforeInput)) &&
@@ -103,7 +139,7 @@ class FlinkControl final : public Output, private BuiltInServer {
   }
 
   Site& site_;
-  FlinkFacts& facts_ = site_.flink.emplace(site_.setup.flink.value_or(FlinkFacts()));
+  FlinkFacts facts_;  // with the timers of the submitted job
   std::filesystem::path folder_ = site_.shared_folder() / ".flink-store";
   NodeId coordinator_ = site_.setup.roster.nodes_of("coordinator").at(0);
   NodeId store_ = site_.setup.roster.nodes_of("store").at(0);
@@ -137,13 +173,9 @@ std::vector<std::string> flink_job_jars(const FlinkSpec& spec, const std::string
   return all;
 }
 
-void add_flink_roles(const FlinkSpec& spec, const std::string& directory, const faults::FaultPlan& plan, Setup& setup) {
-  FlinkFacts& facts = setup.flink.emplace(spec.facts);
-  for (const faults::Fault& fault : plan.faults)
-    for (const Setting& argument : fault.arguments)
-      if (uint32_t wanted = 0;
-          fault.kind == "rescale" && argument.key == "parallelism" && parse_option(argument.values.at(0), wanted))
-        facts.slots = std::max(facts.slots, (wanted + facts.taskmanagers - 1) / facts.taskmanagers);
+void add_flink_roles(const FlinkSpec& spec, const std::string& directory, Setup& setup) {
+  const FlinkFacts& facts = spec.facts;
+  setup.engine_faults = {"rescale"};
   setup.settle = std::max(setup.settle, facts.checkpoint_interval * 5 / 4);
   // Otherwise, a completed checkpoint shows that Flink knows of every failure.
   if (facts.checkpoint_interval == 0_s) setup.failure_timeout += facts.heartbeat_timeout;
@@ -160,13 +192,35 @@ void add_flink_roles(const FlinkSpec& spec, const std::string& directory, const 
   if (facts.high_availability)
     setup.roles.push_back(
         {"zookeeper", command("zookeeper"), "", kZooKeeperClientPort, {{"zookeeper", kZooKeeperClientPort}}});
-  setup.roles.push_back(
-      {.role = "coordinator", .command = manager, .ready = "Starting the resource manager", .may_finish = true});
-  setup.roles.push_back({"worker", command("taskmanager"), "Successful registration at resource manager"});
+  setup.roles.push_back({.role = "coordinator",
+                         .command = manager,
+                         .ready = "Starting the resource manager",
+                         .may_finish = true,
+                         .event_reader = flink_event_reader(true)});
+  setup.roles.push_back({.role = "worker",
+                         .command = command("taskmanager"),
+                         .ready = "Successful registration at resource manager",
+                         .event_reader = flink_event_reader(false)});
+  setup.move_engine = [manager](const MoveFolder& move) { return move_flink(manager, move); };
 }
 
-std::unique_ptr<Output> flink_control(Site& site, const FlinkSpec& spec) {
-  return std::make_unique<FlinkControl>(site, spec);
+std::vector<std::string> move_flink(const Command& manager, const MoveFolder& move) {
+  const std::vector<std::filesystem::path> jars = jars_of(manager);
+  if (jars.size() < 2) return {};
+  const std::filesystem::path libraries = jars[1].parent_path();
+  std::error_code ignored;
+  const std::filesystem::path java = std::filesystem::canonical(manager.arguments.front(), ignored);
+  // The launcher's jar has the time of its compilation, and its classes do not.
+  std::vector<std::string> variables{"WAVETANK_FLINK_LAUNCHER=" + move("launcher", jars[0].parent_path() / "classes"),
+                                     "FLINK_HOME=" + move("flink-home", libraries.parent_path()),
+                                     "JAVA_HOME=" + java.parent_path().parent_path().string()};
+  for (size_t i = 2; i < jars.size(); ++i)
+    if (jars[i].parent_path() != libraries) move("jars", jars[i].parent_path());
+  return variables;
+}
+
+std::unique_ptr<Output> flink_control(Site& site, const FlinkSpec& spec, const faults::FaultPlan& plan) {
+  return std::make_unique<FlinkControl>(site, spec, plan);
 }
 
 std::vector<std::string> flink_properties_in(const std::string& trouble) {

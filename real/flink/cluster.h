@@ -12,14 +12,16 @@
 namespace wavetank::real {
 
 void add_flink_nodes(const FlinkFacts& facts, Roster& roster);
-/// The TaskManagers get enough slots for every `rescale` of the plan.
-void add_flink_roles(const FlinkSpec& spec, const std::string& directory, const faults::FaultPlan& plan, Setup& setup);
+void add_flink_roles(const FlinkSpec& spec, const std::string& directory, Setup& setup);
+/// As Setup::move_engine. The JobManager's command names the launcher, Flink's jars and the job's, in that order.
+/// Returns the variables with which flink_command() finds the first two again.
+std::vector<std::string> move_flink(const Command& manager, const MoveFolder& move);
 
 /// The job's jar and its libraries, with absolute paths.
 std::vector<std::string> flink_job_jars(const FlinkSpec& spec, const std::string& directory);
 
 /// Configures the cluster of `site`, and carries out a `rescale` and the storage's faults. It holds no results.
-std::unique_ptr<Output> flink_control(Site& site, const FlinkSpec& spec);
+std::unique_ptr<Output> flink_control(Site& site, const FlinkSpec& spec, const faults::FaultPlan& plan);
 
 /// A run is abandoned if the job's code overrides a setting on which its input or its slots depend. These are the
 /// properties that its `trouble` then asks for; otherwise there are none.

@@ -2,12 +2,12 @@
 #include "real/judge/account.h"
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <map>
 
 #include "env/escape.h"
+#include "real/judge/review.h"
 #include "real/progress/exits.h"
 #include "real/progress/obstacles.h"
 #include "scenarios/silent_exit.h"
@@ -74,9 +74,9 @@ std::vector<std::string> timeline_of(const Record& record, const Activity& activ
     if (fault.started) entries.emplace(fault.start, fmt::format("fault {} started", fault.id));
     if (fault.ended) entries.emplace(fault.end, fmt::format("fault {} ended", fault.id));
   }
-  // Each task of a Flink job reports these, which would crowd out the rest.
+  const std::vector<std::string_view> frequent = review_of(record).notes(record.header).frequent_events;
   for (const Activity::Note& note : activity.notes())
-    if (record.header.flink_version.empty() || !(note.text.starts_with("snapshot.") || note.text.starts_with("task.r")))
+    if (std::ranges::none_of(frequent, [&](std::string_view start) { return note.text.starts_with(start); }))
       entries.emplace(note.at, fmt::format("{:<13} {}", record.header.nodes[note.node].name, note.text));
   std::vector<std::string> lines;
   for (const auto& [at, text] : entries)
@@ -84,20 +84,12 @@ std::vector<std::string> timeline_of(const Record& record, const Activity& activ
   return lines;
 }
 
-std::string flink_settings_text(const RecordHeader& header) {
-  const std::string keys =
-      fmt::format(" except these, which were removed or replaced: {}", fmt::join(header.replaced_settings, ", "));
-  return fmt::format(
-      "Flink {} ran with the job's own settings{}. The brokers' transaction.max.timeout.ms defaults to 1 h here, not "
-      "to 15 min.",
-      header.flink_version, header.replaced_settings.empty() ? "" : keys);
-}
-
 std::vector<std::string> caveats_of(const scenarios::Scenario& scenario, const Record& record,
                                     const Activity& activity) {
   std::vector<std::string> all;
   add_exit_caveats(record, all);
-  if (!record.header.flink_version.empty()) all.push_back(flink_settings_text(record.header));
+  const AccountNotes notes = review_of(record).notes(record.header);
+  if (!notes.settings.empty()) all.push_back(notes.settings);
   add_timing_caveats(record, all);
   add_process_caveats(record, activity, all);
   const auto is_refused = [](const InputEntry& each) { return !each.request && each.acknowledged == Time::never(); };
@@ -120,7 +112,7 @@ std::vector<std::string> caveats_of(const scenarios::Scenario& scenario, const R
       return std::ranges::any_of(argument.values,
                                  [](const std::string& text) { return text.find("owner-of(") != std::string::npos; });
     };
-    if (entry != record.faults.ledger.end() && entry->touched == 0 && record.header.flink_version.empty() &&
+    if (entry != record.faults.ledger.end() && entry->touched == 0 && !notes.reads_events &&
         (entry->started ? std::ranges::any_of(fault.arguments, selects_owner) : !fault.trigger.event.empty()))
       all.push_back(
           fmt::format("Fault {} had no effect. {}`owner-of` needs lines such as `WAVETANK owns "

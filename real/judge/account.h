@@ -14,7 +14,4 @@ std::vector<std::string> timeline_of(const Record& record, const Activity& activ
 std::vector<std::string> caveats_of(const scenarios::Scenario& scenario, const Record& record,
                                     const Activity& activity);
 
-/// A sentence with Flink's version and each setting of the job that the run has replaced.
-std::string flink_settings_text(const RecordHeader& header);
-
 }  // namespace wavetank::real

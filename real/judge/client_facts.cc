@@ -1,86 +1,12 @@
-// One row for each fact: the request that shows it, and how to read it.
+// The adapter reads the facts, because only it knows the requests.
 #include "real/judge/client_facts.h"
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
-#include <algorithm>
-#include <set>
+#include "real/judge/review.h"
 
 namespace wavetank::real {
-namespace {
-
-constexpr const char* kCommitIntervalFact = "time between commits";
-
-constexpr std::string_view kRebalanceTimeoutFact = "rebalance timeout (ms)";
-
-struct FactReader {
-  std::string_view name;
-  std::string_view api;
-  std::string (*read)(const Exchange& request);  ///< "": this request does not show it
-};
-
-std::string library_of(const Exchange& request) {
-  const std::string name = request.field("ClientSoftwareName");
-  return name.empty() ? "" : name + " " + request.field("ClientSoftwareVersion");
-}
-
-std::string rebalance_timeout_of(const Exchange& request) {
-  const std::string timeout = request.field("RebalanceTimeoutMs");
-  return timeout.starts_with('-') ? "" : timeout;
-}
-
-/// Other libraries have a setting of their own for the rebalance timeout, or send the session timeout.
-bool sends_poll_interval(const std::string& library) {
-  constexpr std::string_view kLibraries[] = {"apache-kafka-java", "librdkafka", "rust-rdkafka", "confluent-kafka",
-                                             "kafka-python"};
-  return std::ranges::any_of(kLibraries, [&](std::string_view name) { return library.starts_with(name); });
-}
-
-constexpr FactReader kFactReaders[] = {
-    {"library", "ApiVersions", library_of},
-    {"group.protocol", "JoinGroup", [](const Exchange&) { return std::string("classic"); }},
-    {"group.protocol", "ConsumerGroupHeartbeat", [](const Exchange&) { return std::string("consumer"); }},
-    {"session.timeout.ms", "JoinGroup", [](const Exchange& request) { return request.field("SessionTimeoutMs"); }},
-    {kRebalanceTimeoutFact, "JoinGroup", rebalance_timeout_of},
-    {kRebalanceTimeoutFact, "ConsumerGroupHeartbeat", rebalance_timeout_of},
-    {"isolation.level", "Fetch",
-     [](const Exchange& request) {
-       return std::string(request.field("IsolationLevel") == "1" ? "read_committed" : "read_uncommitted");
-     }},
-    {"acks", "Produce",
-     [](const Exchange& request) { return request.field("Acks") == "-1" ? "all" : request.field("Acks"); }},
-    {"enable.idempotence", "Produce",
-     [](const Exchange& request) { return std::string(request.producer_id >= 0 ? "true" : "false"); }},
-    {"transaction.timeout.ms", "InitProducerId",
-     [](const Exchange& request) { return request.transaction.empty() ? "" : request.field("TransactionTimeoutMs"); }},
-    {"offset commits", "TxnOffsetCommit", [](const Exchange&) { return std::string("in transactions"); }},
-    {"offset commits", "OffsetCommit", [](const Exchange&) { return std::string("outside transactions"); }},
-};
-
-}  // namespace
 
 std::vector<scenarios::ClientFact> client_facts(const Record& record, const Activity& activity) {
-  std::map<std::string_view, std::set<std::string>> values;
-  for (const Exchange& exchange : record.exchanges) {
-    if (exchange.reply || !exchange.decoded || !record.header.nodes[exchange.client].is_program()) continue;
-    for (const FactReader& reader : kFactReaders)
-      if (exchange.api == reader.api)
-        if (std::string value = reader.read(exchange); !value.empty()) values[reader.name].insert(std::move(value));
-  }
-  const bool polls = values.contains("library") && std::ranges::all_of(values.at("library"), sends_poll_interval);
-  std::vector<scenarios::ClientFact> facts;
-  for (const FactReader& reader : kFactReaders)
-    if (const auto found = values.extract(reader.name))
-      facts.push_back(
-          {std::string(polls && reader.name == kRebalanceTimeoutFact ? "max.poll.interval.ms" : reader.name),
-           fmt::to_string(fmt::join(found.mapped(), ", "))});
-  if (facts.empty() && !has_brokers(record.header.nodes)) return facts;
-  if (std::ranges::count(facts, "offset commits", &scenarios::ClientFact::name) == 0)
-    facts.push_back({"offset commits", "none"});
-  else if (activity.commit_interval() > 0_s)
-    facts.push_back({kCommitIntervalFact, for_people(activity.commit_interval())});
-  return facts;
+  return review_of(record).client_facts(record, activity);
 }
 
 std::vector<scenarios::ClientFact> lasting_facts(std::vector<scenarios::ClientFact> facts) {

@@ -1,4 +1,4 @@
-// What the workers' requests show of their Kafka clients.
+// What the programs' requests show of their clients.
 #pragma once
 
 #include <vector>
@@ -7,7 +7,10 @@
 
 namespace wavetank::real {
 
-/// Settings have the names of Kafka's Java client. `activity` is the record's, replayed.
+/// The name of the only fact that is a measured time.
+inline constexpr const char* kCommitIntervalFact = "time between commits";
+
+/// As the record's adapter reads them. `activity` is the record's, replayed.
 std::vector<scenarios::ClientFact> client_facts(const Record& record, const Activity& activity);
 /// Those that are the same in every run: without measured times.
 std::vector<scenarios::ClientFact> lasting_facts(std::vector<scenarios::ClientFact> facts);

@@ -7,7 +7,6 @@
 #include <cinttypes>
 #include <cstdio>
 #include <iterator>
-#include <set>
 
 #include "env/check.h"
 #include "faults/judge.h"
@@ -17,7 +16,7 @@
 #include "real/judge/causes.h"
 #include "real/judge/client_facts.h"
 #include "real/judge/controls.h"
-#include "real/judge/flink_account.h"
+#include "real/judge/review.h"
 #include "real/judge/strict.h"
 #include "real/judge/unknown_calls.h"
 #include "real/progress/exits.h"
@@ -177,27 +176,6 @@ void excuse_outage(const Obstacle& obstacle, const Record& record, scenarios::Ru
         record.log_tail(obstacle.node);
 }
 
-/// Kafka relies on replicas in place of syncing, so it promises nothing when all brokers lose power together.
-void excuse_power_failure(const Record& record, scenarios::RunResult& run) {
-  const std::vector<RecordedNode>& nodes = record.header.nodes;
-  const auto hits_all_brokers = [&](const DiskEvent& first) {
-    std::set<NodeId> hit;
-    for (const DiskEvent& each : record.disks)
-      if (each.kind == DiskEvent::Kind::kLost && nodes[each.node].kind() == NodeKind::kBroker &&
-          each.since <= first.at && first.at <= each.at)
-        hit.insert(each.node);
-    return std::ssize(hit) == std::ranges::count(nodes, NodeKind::kBroker, &RecordedNode::kind);
-  };
-  if (!has_brokers(nodes) || scenarios::outcome_of(run.findings) == scenarios::Outcome::kHeld ||
-      std::ranges::none_of(record.disks, hits_all_brokers))
-    return;
-  const std::string reason = "every broker lost unsynced writes in a power failure, which Kafka does not survive";
-  for (Finding& finding : run.findings)
-    if (finding.verdict == Verdict::kViolated || finding.verdict == Verdict::kHolds)
-      faults::waive_finding(finding, reason);
-  run.trouble = "The application is not to blame: " + reason + ".\nUse three brokers, and cut the power of one.\n";
-}
-
 struct CheckedData {
   OutputJudgement output;
   Damage damage = {};
@@ -210,29 +188,11 @@ Result<CheckedData> check_data(const OutputJudge& experiment, const Calls& calls
   Result<OutputJudgement> output = experiment.judge_output(calls.record(), caught_up, run);
   if (!output) return tl::unexpected(output.error());
   CheckedData data{std::move(*output)};
-  doubt_flink_input(calls.record(), data.output.damaged, run);
+  review_of(calls.record()).doubt_damage(calls.record(), data.output.damaged, run);
   data.damage = judge_strictly(experiment.scenario(), calls, data.output, run);
   for (const Finding& finding : run.findings) data.checks.push_back(finding.invariant);
   if (!calls.record().header.inputs.empty()) run.findings.push_back(check_input_count(calls.record()));
   return data;
-}
-
-/// Kafka accepts a member's commit for any partition. If it replaces the owner's, the owner only seems stalled.
-Obstacle blame_overwritten_offset(const Record& record, const Obstacle& stall) {
-  for (const GroupOffset& last : record.ending.survey.offsets) {
-    std::optional<int32_t> generation;  // in which the owner sent a higher offset
-    for (const Exchange& commit : record.exchanges)
-      for (const PartitionEntry& entry : commit.partitions) {
-        if (commit.reply || !commit.api.ends_with("OffsetCommit") || commit.group != last.group) break;
-        if (TopicPartition{entry.topic, entry.partition} != last.partition || commit.epoch < 0) continue;
-        if (commit.client == stall.node && entry.offset > last.offset) generation = commit.epoch;
-        if (commit.client == stall.node || entry.offset != last.offset || commit.epoch != generation) continue;
-        const std::string text = fmt::format("{} set back the committed offset of {}, which it does not own",
-                                             record.header.nodes[commit.client].name, partition_name(last.partition));
-        return {text, commit.client, Blame::kApplication, /*only_commits=*/true};
-      }
-  }
-  return stall;
 }
 
 }  // namespace
@@ -245,7 +205,7 @@ std::optional<Obstacle> final_obstacle(const Record& record, const Activity& act
   // A rebalance that begins after the last survey would make a healthy worker look stalled.
   const Activity surveyed = Activity::replay(record, ending.survey.at);
   if (std::optional<Obstacle> found = obstacle_to_end(surveyed, ending.survey, ending.healed))
-    return found->only_commits ? blame_overwritten_offset(record, *found) : *found;
+    return found->only_commits ? review_of(record).blame_stall(record, *found) : *found;
   if (latest) return latest;
   Time last_result;
   for (const Stream& stream : record.streams)
@@ -273,6 +233,7 @@ scenarios::RunResult judge(const OutputJudge& experiment, const Record& record) 
   const scenarios::Scenario& scenario = experiment.scenario();
   const RecordHeader& header = record.header;
   const Ending& ending = record.ending;
+  const Review& review = review_of(record);
   const Activity activity = Activity::replay(record);
   const std::optional<Obstacle> obstacle = final_obstacle(record, activity);
   scenarios::RunResult run{
@@ -315,9 +276,9 @@ scenarios::RunResult judge(const OutputJudge& experiment, const Record& record) 
   else if (obstacle)
     run.trouble =
         fmt::format("The application did not catch up: {}.\n{}", obstacle->text, record.log_tail(obstacle->node));
-  excuse_power_failure(record, run);
+  review.excuse_faults(record, run);
   doubt_unknown_calls(record, run);
-  describe_flink_job(record, run);
+  review.describe(record, run);
   if (!header.digest.empty()) note_virtual_time(scenario, record, run);
   conclude_with_controls(header.controls, run);
   run.real->causes = causes_of({experiment, calls, output.results, data->damage, data->checks, obstacle}, run);

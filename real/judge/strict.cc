@@ -8,9 +8,8 @@
 #include <map>
 #include <set>
 
-#include "real/cause/cause.h"
-#include "real/cause/replays.h"
 #include "real/cause/story.h"
+#include "real/judge/review.h"
 #include "real/record/flow.h"
 
 namespace wavetank::real {
@@ -109,23 +108,6 @@ void doubt_unexamined(std::string_view check, size_t copies, scenarios::RunResul
   finding.summary = finding.waivers.back();
 }
 
-/// A replay that only may be needless is a caveat.
-std::vector<ResultPair> needless_replays(const std::vector<ResultPair>& copies, const Calls& calls,
-                                         scenarios::RunResult& run) {
-  if (copies.empty()) return {};
-  const ReplayReview review(calls);
-  std::vector<ResultPair> needless;
-  std::string excused;
-  for (const ResultPair& pair : copies) {
-    const std::optional<Rewind> rewind = review.rewind_behind(pair);
-    if (rewind && rewind->excuse.empty()) needless.push_back(pair);
-    if (rewind && !rewind->excuse.empty() && excused.empty())
-      excused = fmt::format("{} That is no failure, because {}.", review.describe(*rewind), rewind->excuse);
-  }
-  if (!excused.empty()) run.caveats.push_back(std::move(excused));
-  return needless;
-}
-
 }  // namespace
 
 Damage judge_strictly(const scenarios::Scenario& scenario, const Calls& calls, const OutputJudgement& output,
@@ -152,11 +134,10 @@ Damage judge_strictly(const scenarios::Scenario& scenario, const Calls& calls, c
     add_copies(apply_check(check, std::move(suspects), strict(check, single), record, run), check.name, record, damage);
     doubt_unexamined(check.name, all_copies, run);
   };
-  std::vector<ResultPair> unexcused = copies;
-  std::erase_if(unexcused, [&](const ResultPair& each) { return !is_needless(calls, each); });
-  check_copies(kDuplicatesCheck, std::move(unexcused));
-  // A Flink job resumes at its checkpoint, whatever Kafka has.
-  if (record.header.flink_version.empty()) check_copies(kReplayCheck, needless_replays(copies, calls, run));
+  NeedlessCopies needless = review_of(record).needless_copies(calls, copies);
+  check_copies(kDuplicatesCheck, std::move(needless.duplicates));
+  if (!needless.excused_replay.empty()) run.caveats.push_back(needless.excused_replay);
+  if (needless.replays) check_copies(kReplayCheck, std::move(*needless.replays));
   damage.reordered = apply_check(kOrderCheck, reorderings_among(output.results, record),
                                  strict(kOrderCheck, record.header.strict.ordered), record, run);
   return damage;

@@ -21,6 +21,12 @@ std::optional<Obstacle> obstacle_to_end(const Activity& activity, const Survey& 
 /// Why a worker that took part when the input began does so no longer, although it runs.
 std::optional<Obstacle> absent_worker(const Activity& activity, const std::vector<NodeId>& excused, TimeSpan period);
 
+/// Why a topic's end has not been read yet.
+std::optional<Obstacle> unfinished_output(const Survey& survey);
+
+/// The nodes that run code under test.
+std::vector<NodeId> workers_of(const Activity& activity);
+
 /// A framework may have its changelogs assigned to its members, but reads them only to restore state.
 bool names_changelog(std::string_view topic);
 

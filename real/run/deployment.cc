@@ -179,6 +179,12 @@ int64_t Deployment::progress() {
   return sum;
 }
 
+Duration Deployment::recovery_allowance() const {
+  Duration sum;
+  for (const std::unique_ptr<Output>& output : outputs_) sum += output->recovery_allowance();
+  return sum;
+}
+
 void Deployment::read_back(bool followed) {
   std::vector<Stream> streams;
   for (const std::unique_ptr<Output>& output : outputs_)

@@ -39,6 +39,8 @@ class Deployment {
   /// Grows while the application works: the sum of all committed and fetched offsets at the latest survey, and of the
   /// inputs that have passed through services.
   int64_t progress();
+  /// The sum of Output::recovery_allowance().
+  Duration recovery_allowance() const;
   /// Puts the inputs and outputs into the record. With `followed`, topics are as Topics::followed() has them.
   void read_back(bool followed = false);
   /// The record as if the run ended now.

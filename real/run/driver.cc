@@ -4,12 +4,12 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cstdlib>
 
 #include "env/counted.h"
 #include "faults/injector.h"
 #include "faults/judge.h"
 #include "faults/rolling_deploy.h"
+#include "real/judge/review.h"
 #include "real/progress/input_failure.h"
 #include "real/run/deployment.h"
 #include "real/run/finish.h"
@@ -23,19 +23,6 @@ namespace {
 constexpr Duration kExaminationPeriod = 300_ms;
 constexpr Duration kProgressPeriod = 20_s;
 constexpr Duration kInputFailurePatience = 20_s;
-/// Brokers look for overdue transactions every 10 s, and the application then needs a moment to go on.
-constexpr Duration kAbortDelay = 15_s;
-
-/// If a dead producer's transaction times out within `limit`, the brokers' delay in aborting it is not a stall.
-Duration with_abort_delay(Duration limit, const Record& record) {
-  Duration extended = limit;
-  for (const Exchange& each : record.exchanges)
-    if (each.api == "InitProducerId" && !each.transaction.empty())
-      if (const int64_t timeout = std::strtoll(each.field("TransactionTimeoutMs").c_str(), nullptr, 10);
-          timeout > 0 && timeout <= limit / 1_ms)
-        extended = std::max(extended, 1_ms * timeout + kAbortDelay);
-  return extended;
-}
 
 class Driver {
  public:
@@ -142,7 +129,7 @@ class Driver {
     const Duration backoff = retransmission_delay(injector_->ledger(), site_.now());
     const FinishTerms terms{.healed = site_.now(),
                             .input_stopped = site_.now(),
-                            .converge_within = with_abort_delay(limit, record()) + backoff,
+                            .converge_within = review_of(record()).catch_up_limit(record(), limit) + backoff,
                             .kafka_within = limit + backoff,
                             .missing_within = setup_.failure_timeout + backoff};
     bool told = false;

@@ -38,6 +38,8 @@ class Output {
   virtual void poll() {}
   /// Adds what the application has yet to do for it.
   virtual void describe_waiting(Survey& /*survey*/) const {}
+  /// How much longer than `converge_within` the application may go without progress from now on.
+  virtual Duration recovery_allowance() const { return 0_s; }
   /// All that it holds now. May keep the run going while it waits.
   virtual std::vector<Stream> read_back() = 0;
   /// A schema registry decodes the records of all streams. May keep the run going while it waits.

@@ -58,17 +58,9 @@ FinishEvidence gather_evidence(Deployment& deployment, const FinishTerms& terms)
                                    : site.silence.needed(site.setup.settle, site.activity().commit_interval())};
 }
 
-/// Flink has yet to notice a failure, restart, and complete a checkpoint. One that a fault has hit may first expire.
-FinishTerms with_flink_patience(FinishTerms terms, const Site& site) {
-  if (const std::optional<FlinkFacts>& flink = site.flink)
-    terms.converge_within += flink->heartbeat_timeout + flink->restart_delay + flink->checkpoint_interval * 2 +
-                             (site.activity().flink().pending.empty() ? 0_s : flink->checkpoint_timeout);
-  return terms;
-}
-
 /// A completed checkpoint shows as much as committed offsets do, and `settle` already covers a further one.
-FinishEvidence with_flink_checkpoints(FinishEvidence evidence, const Site& site) {
-  if (!site.activity().flink().checkpoints) return evidence;
+FinishEvidence with_checkpoints(FinishEvidence evidence, const Site& site) {
+  if (!site.activity().tracker().job().takes_checkpoints) return evidence;
   evidence.has_offsets = true;
   evidence.silence = std::max(site.setup.settle, site.silence.needed(0_s, 0_s));
   return evidence;
@@ -107,7 +99,9 @@ DataVerdict await_finish(Deployment& deployment, const FinishTerms& terms,
   Site& site = deployment.site();
   Ending& ending = site.recorder.record().ending;
   ending.healed = terms.healed;
-  FinishLine line(with_flink_patience(terms, site));
+  FinishTerms patient = terms;
+  patient.converge_within += deployment.recovery_allowance();
+  FinishLine line(patient);
   // A survey costs the brokers several requests, so a long wait has fewer.
   const auto period = [&] {
     return std::clamp((site.now() - terms.input_stopped) / (terms.interim ? 3 : 20), kShortestSurveyPeriod,
@@ -115,9 +109,9 @@ DataVerdict await_finish(Deployment& deployment, const FinishTerms& terms,
   };
   for (DataVerdict verdict;; site.pause(period())) {
     if (each_round) each_round(verdict.missing > 0);
-    const Step step = line.next(with_flink_checkpoints(gather_evidence(deployment, terms), site));
+    const Step step = line.next(with_checkpoints(gather_evidence(deployment, terms), site));
     ending.caught_up = line.caught_up();
-    if (step == Step::kWait && !site.activity().flink().failed) continue;
+    if (step == Step::kWait && !site.activity().tracker().job().failure) continue;
     const Time last_result = site.silence.last_result();
     // After a change of leaders, the brokers may have lost records that were read before.
     deployment.read_back(step == Step::kEndIfRight && site.setup.roster.nodes_of("broker").size() == 1);

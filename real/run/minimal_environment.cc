@@ -52,35 +52,6 @@ std::string path_for_commands(std::vector<MovedFolder>& folders, const std::vect
   return path + kSystemPath;
 }
 
-/// The jars that a command names by their absolute paths, also within a class path.
-std::vector<std::filesystem::path> jars_of(const Command& command) {
-  std::vector<std::filesystem::path> jars;
-  for (const std::string& argument : command.arguments) {
-    std::istringstream paths(argument);
-    for (std::string path; std::getline(paths, path, ':');)
-      if (path.starts_with('/') && path.ends_with(".jar")) jars.emplace_back(path);
-  }
-  return jars;
-}
-
-/// The JobManager's command names the launcher, Flink's jars and the job's, in that order. Returns the variables with
-/// which flink_command() finds the first two again.
-std::vector<std::string> move_flink(std::vector<MovedFolder>& folders, const Command& manager) {
-  const std::vector<std::filesystem::path> jars = jars_of(manager);
-  if (jars.size() < 2) return {};
-  const std::filesystem::path libraries = jars[1].parent_path();
-  std::error_code ignored;
-  const std::filesystem::path java = std::filesystem::canonical(manager.arguments.front(), ignored);
-  // The launcher's jar has the time of its compilation, and its classes do not.
-  std::vector<std::string> variables{
-      "WAVETANK_FLINK_LAUNCHER=" + move_folder(folders, "launcher", jars[0].parent_path() / "classes"),
-      "FLINK_HOME=" + move_folder(folders, "flink-home", libraries.parent_path()),
-      "JAVA_HOME=" + java.parent_path().parent_path().string()};
-  for (size_t i = 2; i < jars.size(); ++i)
-    if (jars[i].parent_path() != libraries) move_folder(folders, "jars", jars[i].parent_path());
-  return variables;
-}
-
 /// A venv's configuration also names the folder in which it was created. Its length shifts Python's heap, which can
 /// change a run, so programs see only the lines that Python uses.
 void cover_venv_configuration(const MovedFolder& folder) {
@@ -112,9 +83,10 @@ MinimalEnvironment::MinimalEnvironment(const Setup& setup, const KafkaInstallati
                "TZ=UTC"};
   // Python's bytecode is present or not, and has the paths and dates of its installation, so each run compiles its own.
   variables.push_back(fmt::format("PYTHONPYCACHEPREFIX={}/bytecode", kMovedFolders));
-  if (const auto manager = std::ranges::find(setup.roles, "coordinator", &RoleSetup::role);
-      setup.flink && manager != setup.roles.end())
-    std::ranges::copy(move_flink(folders, manager->command), std::back_inserter(variables));
+  const auto move = [this](const std::string& name, const std::string& source) {
+    return move_folder(folders, name, source);
+  };
+  if (setup.move_engine) std::ranges::copy(setup.move_engine(move), std::back_inserter(variables));
   for (const char* name : kLibraryVariables) {
     std::vector<std::string> targets;
     std::istringstream sources(io::environment_variable(name));

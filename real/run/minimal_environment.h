@@ -22,7 +22,7 @@ struct MovedFolder {
 };
 
 struct MinimalEnvironment {
-  /// Moves the working directories, Kafka, Flink and a job's jars, the installations of commands outside the system's
+  /// Moves the working directories, Kafka, an engine and its job, the installations of commands outside the system's
   /// folders, and the folders in which interpreters search for libraries. It takes the last two from this process's
   /// environment.
   MinimalEnvironment(const Setup& setup, const KafkaInstallation& installation);

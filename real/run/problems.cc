@@ -145,7 +145,8 @@ void ProblemList::check_faults(const Setup& setup, bool isolated) {
     refuse("cluster", fmt::format("a real run has at most {} nodes", kMostNodes));
   for (size_t index = 0; index < scenario_.faults.faults.size(); ++index) {
     const faults::Fault& fault = scenario_.faults.faults[index];
-    std::string wrong = setup.flink && fault.kind == "rescale" ? "" : wrong_with_kind(fault.kind, isolated);
+    std::string wrong =
+        std::ranges::count(setup.engine_faults, fault.kind) != 0 ? "" : wrong_with_kind(fault.kind, isolated);
     if (wrong.empty()) wrong = wrong_with_effect(fault, setup);
     if (wrong.empty()) wrong = wrong_with_trigger(fault.trigger, setup);
     if (wrong.empty() && fault.until) wrong = wrong_with_trigger(*fault.until, setup);

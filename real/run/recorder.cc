@@ -50,7 +50,7 @@ Recorder::Recorder(Record record, const Setup& setup, const Vocabulary& vocabula
 
 void Recorder::add(ProcessEvent event) {
   CHECK(record_.events.empty() || record_.events.back().at <= event.at, "events ascend in time");
-  if (event.kind == ProcessEvent::Kind::kStarted) flink_logs_.erase(event.node);
+  if (event.kind == ProcessEvent::Kind::kStarted) event_readers_.erase(event.node);
   activity_.apply(event);
   on_event(record_.events.emplace_back(std::move(event)));
 }
@@ -61,7 +61,8 @@ void Recorder::logged(NodeId node, Time at, const std::string& line) {
   on_line(node, line);
   if (!role->ready.empty() && !activity_.process(node).ready && line.find(role->ready) != std::string::npos)
     add({at, node, ProcessEvent::Kind::kReady});
-  if (setup_.flink && !role->is_service()) read_flink_log(node, at, line);
+  if (role->event_reader)
+    read_event(event_readers_.try_emplace(node, role->event_reader).first->second, node, at, line);
   constexpr std::string_view kMarker = "WAVETANK ";
   const size_t marker = line.find(kMarker);
   if (marker == std::string::npos) return;
@@ -76,8 +77,8 @@ void Recorder::logged(NodeId node, Time at, const std::string& line) {
   }
 }
 
-void Recorder::read_flink_log(NodeId node, Time at, const std::string& line) {
-  const std::string text = flink_logs_[node].read(line, setup_.role_of(node)->role == "coordinator", record_.events);
+void Recorder::read_event(EventReader& reader, NodeId node, Time at, const std::string& line) {
+  const std::string text = reader(line, record_.events);
   if (text.empty()) return;
   add({at, node, ProcessEvent::Kind::kMarked, text});
   const EventType* const type = vocabulary_.find_event(text.substr(0, text.find_first_of(" :")));

@@ -7,7 +7,6 @@
 
 #include "faults/history.h"
 #include "real/progress/activity.h"
-#include "real/record/flink_events.h"
 #include "real/run/cluster.h"
 #include "real/run/setup.h"
 
@@ -46,7 +45,7 @@ class Recorder final : public ProcessWatcher {
 
  private:
   size_t continue_message(Exchange rest);
-  void read_flink_log(NodeId node, Time at, const std::string& line);
+  void read_event(EventReader& reader, NodeId node, Time at, const std::string& line);
 
   Record record_;
   const Setup& setup_;
@@ -54,7 +53,7 @@ class Recorder final : public ProcessWatcher {
   Vocabulary vocabulary_;
   faults::History history_;
   std::vector<std::pair<NodeId, Event>> events_;
-  std::map<NodeId, FlinkLog> flink_logs_;
+  std::map<NodeId, EventReader> event_readers_;
   NodeId leader_ = kNoNode;
   bool input_began_ = false;
 };

@@ -28,6 +28,12 @@ struct HttpSetup {
   std::string reply;
 };
 
+/// Reads the log of one process line by line. Returns the text of an event, or "". It may add to earlier events.
+using EventReader = std::function<std::string(std::string_view line, std::vector<ProcessEvent>& events)>;
+
+/// Takes a name and a folder, and returns where the programs find that; "" if it is no folder.
+using MoveFolder = std::function<std::string(const std::string& name, const std::string& source)>;
+
 /// What each node of one role runs.
 struct RoleSetup {
   std::string role;
@@ -41,6 +47,7 @@ struct RoleSetup {
   bool in_pipeline = false;            ///< as in RecordedNode
   bool passive = false;                ///< likewise
   bool once = false;                   ///< it must exit with 0 before the next role starts, and never runs again
+  EventReader event_reader = {};       ///< each process gets a fresh copy; null: its log has only `WAVETANK` lines
 
   NodeKind kind() const { return kind_of_role(role, in_pipeline); }
   bool is_program() const { return kind() == NodeKind::kProgram; }
@@ -67,18 +74,6 @@ struct RequestSetup {
   std::function<std::string(const std::string&)> encode = {};
 };
 
-/// What a Flink job's configuration means for its runs.
-struct FlinkFacts {
-  Duration checkpoint_interval = {};  ///< at least the minimum pause; 0s: the job takes no checkpoints
-  Duration heartbeat_timeout = 50_s;
-  Duration checkpoint_timeout = 600_s;  ///< only Site::flink has the job's own value
-  Duration restart_delay = 60_s;        ///< the longest; likewise
-  uint32_t parallelism = 1;
-  uint32_t taskmanagers = 1;
-  uint32_t slots = 1;  ///< of each TaskManager
-  bool high_availability = false;
-};
-
 struct Setup {
   Roster roster;                 ///< has the roles broker, controller, client and console, and those below
   std::vector<RoleSetup> roles;  ///< the application's, in the order in which they start
@@ -96,7 +91,9 @@ struct Setup {
   std::vector<std::string> headers = {};  ///< of results, that the record keeps; others may hold credentials
   std::vector<RequestSetup> requests = {};
   Duration preload_settle = {};  ///< for so long, the application must not have advanced in a preloaded input
-  std::optional<FlinkFacts> flink = {};
+  std::vector<std::string> engine_faults = {};  ///< the kinds of fault that an engine's control carries out
+  /// For a minimal environment: moves an engine's folders, and returns the variables by which it then finds them.
+  std::function<std::vector<std::string>(const MoveFolder&)> move_engine = {};
   std::string date = {};  ///< the first day of virtual time, as "2027-01-15"; "": the default
 
   void drop_other_headers(StoredRecord& result) const {

@@ -53,7 +53,6 @@ struct Site {
   ProcessCluster cluster;
   std::vector<std::function<void()>> tasks;  ///< none may block
   Silence silence;
-  std::optional<FlinkFacts> flink;  ///< as in `setup`, and with the timers of the submitted job
   bool input_began = false;
   Duration longest_stall;  ///< the longest time for which the loop was late or busy, since the input began
 

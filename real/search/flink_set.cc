@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <set>
 
-#include "real/record/flink_events.h"
+#include "real/flink/analysis/events.h"
 #include "real/samples/sample.h"
 #include "wavetank/system.h"
 

@@ -5,13 +5,25 @@
 #include <string>
 #include <vector>
 
-#include "real/run/setup.h"
 #include "scenarios/text/problem.h"
 #include "wavetank/option.h"
+#include "wavetank/time.h"
 
 namespace wavetank::real {
 
 using FlinkSettings = std::map<std::string, std::string>;
+
+/// What a Flink job's configuration means for its runs.
+struct FlinkFacts {
+  Duration checkpoint_interval = {};  ///< at least the minimum pause; 0s: the job takes no checkpoints
+  Duration heartbeat_timeout = 50_s;
+  Duration checkpoint_timeout = 600_s;  ///< the job's own value is known only during a run
+  Duration restart_delay = 60_s;        ///< the longest; likewise
+  uint32_t parallelism = 1;
+  uint32_t taskmanagers = 1;
+  uint32_t slots = 1;  ///< of each TaskManager
+  bool high_availability = false;
+};
 
 /// Its paths are relative to the scenario's `directory`.
 struct FlinkSpec {

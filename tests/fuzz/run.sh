@@ -31,7 +31,7 @@ unit wire real/kafka/{batches,clients,definitions,description,messages,protocol,
   real/progress/{activity,obstacles}.cc
 unit sample real/samples/{sample*,field_text,unique_ids,schemas,avro_compatibility}.cc real/samples/schema_registry.cc
 unit dumps verify/sources/{avro_schema,base64,console_dump,json_dump,json_splitter,json_tree}.cc
-unit rest real/progress/flink_progress.cc real/record/flink_events.cc verify/sources/cells.cc
+unit rest real/flink/analysis/tracker.cc real/flink/analysis/events.cc verify/sources/cells.cc
 unit parsers tests/fuzz/parsers.cc
 # These sources also refer to code that no parser calls. A call of such code would crash, and so be noticed.
 clang++ "${flags[@]}" -no-pie -Wl,--gc-sections,--unresolved-symbols=ignore-all "${objects[@]}" -o "$out/parsers" \

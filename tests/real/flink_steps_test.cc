@@ -4,8 +4,8 @@
 #include <sstream>
 
 #include "real/cause/cause.h"
-#include "real/judge/flink_account.h"
-#include "real/record/flink_events.h"
+#include "real/flink/analysis/account.h"
+#include "real/flink/analysis/events.h"
 #include "real/search/flink_set.h"
 
 namespace wavetank::real {

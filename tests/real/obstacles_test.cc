@@ -12,7 +12,8 @@ namespace {
 /// Two workers, and the input `orders` with two partitions.
 class Transcript {
  public:
-  Activity activity{{.nodes = {{"worker-1", "worker"}, {"worker-2", "worker"}}, .inputs = {"orders"}}};
+  Activity activity{
+      {.nodes = {{"worker-1", "worker"}, {"worker-2", "worker"}, {"broker-1", "broker"}}, .inputs = {"orders"}}};
   Survey survey{.input_complete = true};
   Time now;
   Time healed;

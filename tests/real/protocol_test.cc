@@ -72,9 +72,10 @@ TEST(KafkaProtocol, other_protocols_and_cut_headers_are_refused) {
 
 TEST(KafkaProtocol, a_client_that_wants_tls_or_is_refused_sasl_ends_the_run) {
   const auto frames = KafkaConnection().protocol.read(false, "\x16\x03\x01\x02").value_or(std::vector<Frame>());
-  EXPECT_THROW(protocol.require_readable(frames.at(0).exchange, "worker-1"), AbandonedRun);
-  EXPECT_THROW(protocol.require_readable({.api = "SaslHandshake", .error = 34}, "worker-1"), AbandonedRun);
-  EXPECT_NO_THROW(protocol.require_readable({.api = "SaslHandshake"}, "worker-1"));
+  EXPECT_THROW(KafkaConnection().protocol.require_readable(frames.at(0).exchange, "worker-1"), AbandonedRun);
+  EXPECT_THROW(KafkaConnection().protocol.require_readable({.api = "SaslHandshake", .error = 34}, "worker-1"),
+               AbandonedRun);
+  EXPECT_NO_THROW(KafkaConnection().protocol.require_readable({.api = "SaslHandshake"}, "worker-1"));
 }
 
 std::string wire_text(const std::string& text) { return wire_number(text.size(), 2) + text; }

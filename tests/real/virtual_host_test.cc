@@ -7,6 +7,7 @@
 #include <filesystem>
 #include <fstream>
 
+#include "real/flink/cluster.h"
 #include "real/judge/unknown_calls.h"
 #include "real/run/host_facts.h"
 #include "real/run/virtual_date.h"
@@ -39,7 +40,8 @@ class UsersCopy {
   MinimalEnvironment flink_environment() const {
     const std::string class_path = fmt::format("{0}/prepared/launcher.jar:{0}/flink/lib/flink.jar", root_.string());
     const Command manager{{"/bin/sh", "-cp", class_path, "jobmanager", root_ / "target/job.jar"}, {}, root_ / "app"};
-    return {{.roles = {{"coordinator", manager}}, .flink = FlinkFacts()}, {.libraries = root_ / "kafka"}};
+    const auto move_engine = [&](const MoveFolder& move) { return move_flink(manager, move); };
+    return {{.roles = {{"coordinator", manager}}, .move_engine = move_engine}, {.libraries = root_ / "kafka"}};
   }
   std::vector<std::string> facts() const {
     return host_facts(environment(), false, {"/dev/shm/host/directory/app.py", "/dev/shm/host/NODE_PATH/client.py"});

@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "real/cause/known_patterns.h"
-#include "real/cause/patterns.h"
+#include "real/kafka/causes/patterns.h"
 
 namespace wavetank::real {
 namespace {
@@ -128,10 +128,6 @@ bool is_lost_or_duplicated(const Trail& trail) {
 }
 
 }  // namespace
-
-bool may_have_failed(const Call& call) {
-  return !call.acknowledged() || call.done() + call.reply->delay > call.sent() + 1_s;
-}
 
 Explanation explain_late_transaction_end(const Trail& trail) {
   if (!is_lost_or_duplicated(trail) || !trail.owns_inputs()) return std::nullopt;

@@ -1,7 +1,8 @@
 // Flink's own log can make a verdict inconclusive, but never makes a run pass.
-#include "real/judge/flink_account.h"
+#include "real/flink/analysis/account.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <cstdlib>
@@ -10,7 +11,7 @@
 
 #include "faults/waiver.h"
 #include "real/cause/story.h"
-#include "real/record/flink_events.h"
+#include "real/flink/analysis/events.h"
 
 namespace wavetank::real {
 namespace {
@@ -198,6 +199,15 @@ void doubt_flink_input(const Record& record, const std::vector<DamagedResult>& d
   for (Finding& finding : run.findings)
     if (!doubt.empty() && (finding.verdict == Verdict::kViolated || record.first_fault() == Time::never()))
       faults::waive_finding(finding, doubt);
+}
+
+std::string flink_settings_text(const RecordHeader& header) {
+  const std::string keys =
+      fmt::format(" except these, which were removed or replaced: {}", fmt::join(header.replaced_settings, ", "));
+  return fmt::format(
+      "Flink {} ran with the job's own settings{}. The brokers' transaction.max.timeout.ms defaults to 1 h here, not "
+      "to 15 min.",
+      header.flink_version, header.replaced_settings.empty() ? "" : keys);
 }
 
 }  // namespace wavetank::real

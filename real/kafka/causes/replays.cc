@@ -3,7 +3,7 @@
 // - A zombie goes on from its old position, and has not been told of the newer commit.
 // - A restore of state uses a consumer of its own, and writes no results.
 // - A program that keeps its offsets in a database or a file starts where that store says.
-#include "real/cause/replays.h"
+#include "real/kafka/causes/replays.h"
 
 #include <fmt/format.h>
 
@@ -11,7 +11,7 @@
 #include <set>
 
 #include "real/cause/known_patterns.h"
-#include "real/cause/patterns.h"
+#include "real/kafka/causes/patterns.h"
 
 namespace wavetank::real {
 namespace {
@@ -145,6 +145,11 @@ Explanation explain_needless_replay(const Trail& trail) {
       .say(review.describe(*rewind))
       .say(trail.consequence())
       .as(kReplayBelowCommit);
+}
+
+const ReplayReview& Evidence::replays() const {
+  if (replays_ == nullptr) replays_ = std::make_shared<ReplayReview>(calls);
+  return *replays_;
 }
 
 }  // namespace wavetank::real

@@ -5,13 +5,11 @@
 #include <map>
 
 #include "real/cause/known_patterns.h"
-#include "real/cause/patterns.h"
-#include "real/progress/exits.h"
+#include "real/kafka/causes/patterns.h"
 
 namespace wavetank::real {
 namespace {
 
-constexpr size_t kFewestLoopExits = 3;
 /// A request counts as missing only if the client has had this long to send it.
 constexpr Duration kShortestSilence = 20_s;
 /// A consumer that works sends a fetch or a heartbeat at least this often.
@@ -23,7 +21,6 @@ class StallReview {
       : calls_(calls), record_(calls.record()), obstacle_(obstacle), story_(calls, {}) {}
 
   Explanation explain() {
-    if (Explanation found = crash_loop()) return found;
     for (const Call& call : calls_.all())
       if (calls_.record().header.nodes[call.by.node].is_program()) latest_[call.by.node] = call.by;
     for (const auto& [node, process] : latest_) {
@@ -45,22 +42,6 @@ class StallReview {
   bool follows(const Call& earlier, std::string_view api) const {
     return calls_.first(api, [&](const Call& call) { return call.by == earlier.by && call.sent() > earlier.sent(); }) !=
            nullptr;
-  }
-
-  Explanation crash_loop() {
-    std::vector<scenarios::ProcessExit> exits = exits_of(record_);
-    std::erase_if(exits, [&](const scenarios::ProcessExit& exit) {
-      return exit.at < record_.ending.healed || exit.node != exits.back().node;
-    });
-    if (exits.size() < kFewestLoopExits) return std::nullopt;
-    for (const ProcessEvent& event : record_.events)
-      if (event.kind == ProcessEvent::Kind::kExited && event.at >= exits.end()[-kFewestLoopExits].at)
-        story_.show(&event, event.at == exits.back().at);
-    const scenarios::ProcessExit& last = exits.back();
-    return story_
-        .say(fmt::format("{} exited {} times after the last fault. The last time it {}{}.", last.node, exits.size(),
-                         last.how, last.last_error.empty() ? "" : ", after logging: " + last.last_error))
-        .as(kCrashLoop);
   }
 
   Explanation dead_coordinator(Incarnation process) {

@@ -1,4 +1,4 @@
-// What the result of a Flink job's run has beyond that of any application. Other records are left alone.
+// What the result of a Flink job's run has beyond that of any application.
 #pragma once
 
 #include "real/cause/damage.h"
@@ -12,5 +12,8 @@ void describe_flink_job(const Record& record, scenarios::RunResult& run);
 
 /// Makes the guarantees inconclusive if the input, and not the job, can explain their damage.
 void doubt_flink_input(const Record& record, const std::vector<DamagedResult>& damaged, scenarios::RunResult& run);
+
+/// A sentence with Flink's version and each setting of the job that the run has replaced.
+std::string flink_settings_text(const RecordHeader& header);
 
 }  // namespace wavetank::real

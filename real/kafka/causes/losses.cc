@@ -5,10 +5,10 @@
 #include <iterator>
 #include <set>
 
-#include "real/cause/handover.h"
 #include "real/cause/history.h"
 #include "real/cause/known_patterns.h"
-#include "real/cause/patterns.h"
+#include "real/kafka/causes/handover.h"
+#include "real/kafka/causes/patterns.h"
 
 namespace wavetank::real {
 namespace {

@@ -1,5 +1,5 @@
 // Why a Flink job failed. Its checkpoints decide what is replayed, so the patterns of committed offsets do not apply.
-#include "real/cause/flink.h"
+#include "real/flink/analysis/causes.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -9,8 +9,8 @@
 #include <utility>
 
 #include "real/cause/known_patterns.h"
-#include "real/cause/patterns.h"
-#include "real/record/flink_events.h"
+#include "real/flink/analysis/events.h"
+#include "real/kafka/causes/patterns.h"
 
 namespace wavetank::real {
 namespace {

@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "real/cause/known_patterns.h"
-#include "real/cause/patterns.h"
+#include "real/kafka/causes/patterns.h"
 
 namespace wavetank::real {
 namespace {

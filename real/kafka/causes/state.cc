@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "real/cause/known_patterns.h"
-#include "real/cause/patterns.h"
+#include "real/kafka/causes/patterns.h"
 #include "real/proxy/protocol.h"
 
 namespace wavetank::real {

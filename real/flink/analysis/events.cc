@@ -1,6 +1,6 @@
 // The messages are those of Flink 1.20 and 2: CheckpointCoordinator, CheckpointFailureManager, Execution, Task,
 // DefaultExecutionGraph, JobMaster, SubtaskCheckpointCoordinatorImpl and KafkaCommitter.
-#include "real/record/flink_events.h"
+#include "real/flink/analysis/events.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

@@ -7,8 +7,8 @@
 
 #include "real/cause/story.h"
 #include "real/cause/trail.h"
+#include "real/flink/analysis/events.h"
 #include "real/progress/obstacles.h"
-#include "real/record/flink_events.h"
 
 namespace wavetank::real {
 

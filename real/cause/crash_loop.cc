@@ -1,0 +1,33 @@
+// Why an application did not catch up, if one of its processes keeps exiting.
+#include <fmt/format.h>
+
+#include "real/cause/known_patterns.h"
+#include "real/cause/patterns.h"
+#include "real/progress/exits.h"
+
+namespace wavetank::real {
+namespace {
+
+constexpr size_t kFewestLoopExits = 3;
+
+}  // namespace
+
+Explanation explain_crash_loop(const Calls& calls) {
+  const Record& record = calls.record();
+  std::vector<scenarios::ProcessExit> exits = exits_of(record);
+  std::erase_if(exits, [&](const scenarios::ProcessExit& exit) {
+    return exit.at < record.ending.healed || exit.node != exits.back().node;
+  });
+  if (exits.size() < kFewestLoopExits) return std::nullopt;
+  Story story(calls, {});
+  for (const ProcessEvent& event : record.events)
+    if (event.kind == ProcessEvent::Kind::kExited && event.at >= exits.end()[-kFewestLoopExits].at)
+      story.show(&event, event.at == exits.back().at);
+  const scenarios::ProcessExit& last = exits.back();
+  return story
+      .say(fmt::format("{} exited {} times after the last fault. The last time it {}{}.", last.node, exits.size(),
+                       last.how, last.last_error.empty() ? "" : ", after logging: " + last.last_error))
+      .as(kCrashLoop);
+}
+
+}  // namespace wavetank::real

@@ -1,0 +1,31 @@
+// Patterns: the part of an adapter that gives a failure a name and a remedy.
+#pragma once
+
+#include <string>
+
+#include "real/cause/patterns.h"
+
+namespace wavetank::real {
+
+/// Each method returns nothing unless the record proves a pattern. The defaults know those that need no protocol.
+class Patterns {
+ public:
+  /// `calls` must outlive it.
+  explicit Patterns(const Calls& calls) : calls_(calls) {}
+  virtual ~Patterns() = default;
+
+  virtual Explanation of_damage(const Trail& trail) const {
+    if (trail.result().inputs.empty()) return std::nullopt;
+    if (Explanation found = explain_lost_file_write(trail)) return found;
+    return explain_lost_request(trail);
+  }
+  virtual Explanation of_reordering(const ResultPair& /*pair*/) const { return std::nullopt; }
+  virtual Explanation of_stall(const Obstacle& /*obstacle*/) const { return explain_crash_loop(calls_); }
+  /// An unknown cause that ends with `text`, if the adapter can tell more about the run than the requests do.
+  virtual Explanation unknown(const std::string& /*text*/) const { return std::nullopt; }
+
+ protected:
+  const Calls& calls_;
+};
+
+}  // namespace wavetank::real

@@ -1,0 +1,68 @@
+// A Flink job is a client of Kafka, so each part extends Kafka's.
+#include "real/flink/analysis/analysis.h"
+
+#include "real/flink/analysis/account.h"
+#include "real/flink/analysis/causes.h"
+#include "real/flink/analysis/tracker.h"
+#include "real/kafka/analysis/review.h"
+#include "real/kafka/causes/patterns.h"
+
+namespace wavetank::real {
+namespace {
+
+class FlinkReview final : public KafkaReview {
+ public:
+  AccountNotes notes(const RecordHeader& header) const override {
+    return {
+        .settings = flink_settings_text(header),
+        .silence_advice =
+            "An event-time window closes only if time advances in every partition, and each source task has one. Set "
+            "--partitions to the job's parallelism, and repeat the sample with --records and --event-time.\n",
+        .frequent_events = {"snapshot.", "task.r"},
+        .reads_events = true};
+  }
+  void doubt_damage(const Record& record, const std::vector<DamagedResult>& damaged,
+                    scenarios::RunResult& run) const override {
+    doubt_flink_input(record, damaged, run);
+  }
+  /// A job resumes at its checkpoint, whatever offsets Kafka has, so no replay is needless.
+  NeedlessCopies needless_copies(const Calls& calls, const std::vector<ResultPair>& copies) const override {
+    return {needless_duplicates(calls, copies), std::nullopt};
+  }
+  void describe(const Record& record, scenarios::RunResult& run) const override { describe_flink_job(record, run); }
+};
+
+class FlinkPatterns final : public KafkaPatterns {
+ public:
+  using KafkaPatterns::KafkaPatterns;
+
+  Explanation of_damage(const Trail& trail) const override { return causes_.of_damage(trail); }
+  Explanation of_stall(const Obstacle& obstacle) const override { return causes_.of_stall(obstacle); }
+  Explanation unknown(const std::string& text) const override { return causes_.unknown(text); }
+
+ private:
+  FlinkCauses causes_{calls_};
+};
+
+class FlinkAnalysis final : public Analysis {
+ public:
+  std::unique_ptr<Tracker> tracker(const RecordHeader& header, ActivityState& state) const override {
+    return std::make_unique<FlinkTracker>(header, state);
+  }
+  const Review& review() const override { return review_; }
+  std::unique_ptr<Patterns> patterns(const Calls& calls) const override {
+    return std::make_unique<FlinkPatterns>(calls);
+  }
+
+ private:
+  FlinkReview review_;
+};
+
+}  // namespace
+
+const Analysis& flink_analysis() {
+  static const FlinkAnalysis kAnalysis;
+  return kAnalysis;
+}
+
+}  // namespace wavetank::real

@@ -1,0 +1,10 @@
+// The Analysis of a job on a Flink cluster that Wavetank has started.
+#pragma once
+
+#include "real/record/analysis.h"
+
+namespace wavetank::real {
+
+const Analysis& flink_analysis();
+
+}  // namespace wavetank::real

@@ -1,0 +1,10 @@
+// The Analysis of an application whose programs use Kafka.
+#pragma once
+
+#include "real/record/analysis.h"
+
+namespace wavetank::real {
+
+const Analysis& kafka_analysis();
+
+}  // namespace wavetank::real
