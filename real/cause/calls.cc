@@ -80,10 +80,12 @@ void Calls::index_calls() {
   for (const Call& call : calls_) {
     by_api_[call.api()].push_back(&call);
     by_process_[{call.by, call.api()}].push_back(&call);
-    if (call.api() != "Produce" && !call.api().ends_with("OffsetCommit")) continue;
+    const Operation operation = call.operation();
+    if (operation == Operation::kEndTransaction) transaction_ends_[call.by].push_back(&call);
+    if (operation != Operation::kWrite && operation != Operation::kAcknowledge) continue;
     for (const PartitionEntry& entry : call.request->partitions) {
       const TopicPartition partition{entry.topic, entry.partition};
-      if (call.api() == "Produce")
+      if (operation == Operation::kWrite)
         batches_.push_back({&call, partition, &entry, entry_for(call.reply, partition)});
       else if (call.accepted(partition))
         partitions_[partition].commits.push_back({&call, entry.offset});
@@ -99,14 +101,15 @@ void Calls::index_calls() {
 /// A batch can begin before the offset that was asked for, and the client skips those records.
 void Calls::index_records() {
   std::map<std::pair<Incarnation, TopicPartition>, int64_t> positions;
-  for (const Call* call : of("Fetch")) {
-    for (const PartitionEntry& asked : call->request->partitions)
-      positions[{call->by, {asked.topic, asked.partition}}] = asked.offset;
-    if (call->reply == nullptr || call->reply->treatment == Treatment::kDropped) continue;
-    for (const PartitionEntry& got : call->reply->partitions)
+  for (const Call& call : calls_) {
+    if (call.operation() != Operation::kFetch) continue;
+    for (const PartitionEntry& asked : call.request->partitions)
+      positions[{call.by, {asked.topic, asked.partition}}] = asked.offset;
+    if (call.reply == nullptr || call.reply->treatment == Treatment::kDropped) continue;
+    for (const PartitionEntry& got : call.reply->partitions)
       if (const TopicPartition partition{got.topic, got.partition}; got.records > 0)
         partitions_[partition].deliveries.push_back(
-            {call, std::max(got.offset, positions[{call->by, partition}]), got.offset + got.records});
+            {&call, std::max(got.offset, positions[{call.by, partition}]), got.offset + got.records});
   }
 }
 
@@ -174,8 +177,11 @@ const Call* Calls::writer_of(const TopicPartition& partition, int64_t offset) co
 }
 
 const Call* Calls::transaction_end(const Call& call) const {
-  for (const Call* end : sent_by(call.by, "EndTxn", {call.sent()}))
-    if (same_producer(*end, call) && end->accepted()) return end;
+  const auto ends = transaction_ends_.find(call.by);
+  if (ends == transaction_ends_.end()) return nullptr;
+  for (auto end = std::ranges::lower_bound(ends->second, call.sent(), {}, &Call::sent); end != ends->second.end();
+       ++end)
+    if (same_producer(**end, call) && (*end)->accepted()) return *end;
   return nullptr;
 }
 

@@ -6,7 +6,7 @@
 #include <span>
 #include <vector>
 
-#include "real/record/record.h"
+#include "real/record/operation.h"
 
 namespace wavetank::real {
 
@@ -23,6 +23,7 @@ struct Call {
   Incarnation by;
 
   const std::string& api() const { return request->api; }
+  Operation operation() const { return operation_of(*request); }
   Time sent() const { return request->at; }
   /// When the server has acted, as far as that is known.
   Time done() const { return reply != nullptr ? reply->at : request->at + request->delay; }
@@ -127,6 +128,7 @@ class Calls {
   std::vector<Batch> batches_;
   std::map<std::string_view, std::vector<const Call*>> by_api_;
   std::map<std::pair<Incarnation, std::string_view>, std::vector<const Call*>> by_process_;
+  std::map<Incarnation, std::vector<const Call*>> transaction_ends_;
   std::map<TopicPartition, PartitionIndex> partitions_;
   std::vector<Incarnation> event_owners_;  // as Record::events
   std::map<Incarnation, const ProcessEvent*> ends_;

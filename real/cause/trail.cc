@@ -95,7 +95,7 @@ std::string Trail::consequence() const {
 const Call* commit_after(const Calls& calls, const Call& fetch, const InputEntry& input) {
   return calls.commit_beyond(input, [&](const Call& call) {
     return call.by == fetch.by && call.sent() >= fetch.done() &&
-           (call.api() == "OffsetCommit" || commits_transaction(calls.transaction_end(call)));
+           (call.request->transaction.empty() || commits_transaction(calls.transaction_end(call)));
   });
 }
 

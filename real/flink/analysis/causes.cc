@@ -326,7 +326,7 @@ scenarios::FailureCause FlinkCauses::with_connectors(scenarios::FailureCause cau
 
 scenarios::FailureCause FlinkCauses::of_stall(const Obstacle& obstacle) const {
   if (Explanation found = FlinkCause(calls_, facts_, first_restore(), {}).of_stall()) return *found;
-  if (Explanation found = explain_stall(calls_, obstacle); found && found->pattern == kCrashLoop.name) return *found;
+  if (Explanation found = explain_crash_loop(calls_)) return *found;
   return unknown(fmt::format("At the end, {}.", obstacle.text));
 }
 
