@@ -3,7 +3,10 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <cctype>
 #include <regex>
+#include <set>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -39,9 +42,7 @@ constexpr std::string_view kMayUseNames[] = {
     // An application's section `flink` describes the real engine, not the model.
     "real/flink/",
     "real/application/",
-    "real/compare/",
-    "real/samples/",
-    "real/services/",
+    "real/spec/",
     "scenarios/text/real_section.",
     "scenarios/text/secret_values.",
 };
@@ -100,6 +101,79 @@ TEST(Names, a_name_or_a_key_is_found_outside_its_system_only) {
   EXPECT_NE(foreign_name("real/prediction.cc", R"(return "consumer.startup";)"), "");
   EXPECT_EQ(foreign_name("systems/spark/system.cc", R"(return "spark.trigger";)"), "");
   EXPECT_EQ(foreign_name("reports/glossary.cc", R"(return "a replay storm";  // not "storm")"), "");
+}
+
+/// The adapters of real runs, and the place that chooses among them.
+constexpr std::string_view kAdapterPaths[] = {
+    "real/kafka/", "real/flink/", "real/adapters/",
+    "real/search/",  // until its lists of faults have moved into the adapters
+};
+
+/// The code that reads, checks and writes the section `flink` of a scenario, or declares a record's members.
+constexpr std::string_view kReadsFlinkSection[] = {"real/spec/", "real/application/system.cc",
+                                                   "real/application/validation.cc",
+                                                   "real/application/without_kafka.cc", "real/record/record.h"};
+
+bool is_among(std::string_view path, std::span<const std::string_view> prefixes) {
+  return std::ranges::any_of(prefixes, [&](std::string_view prefix) { return path.starts_with(prefix); });
+}
+
+/// The requests that a fault can select, each of which has a reply in the table of wire steps.
+const std::set<std::string>& kafka_requests() {
+  static const std::set<std::string> kNames = [] {
+    const std::regex step(R"re("(\w+)Response")re");
+    std::set<std::string> names;
+    for (const SourceFile* file : room_files({"faults"}))
+      for (const std::string& line : file->lines)
+        for (std::sregex_iterator each(line.begin(), line.end(), step); each != std::sregex_iterator(); ++each)
+          names.insert((*each)[1]);
+    return names;
+  }();
+  return kNames;
+}
+
+/// What `line` knows of an adapter although `path` is neutral code; else "". Sentences and comments may name both.
+std::string adapter_leak(std::string_view path, const std::string& line) {
+  static const std::regex kLiteral(R"re("((?:[^"\\]|\\.)*)")re");
+  static const std::regex kFlink(R"(\w*[Ff]link\w*)");
+  if (is_among(path, kAdapterPaths)) return {};
+  if (line.starts_with("#include"))
+    return line.find("real/flink/") != line.npos && !is_among(path, kReadsFlinkSection) ? line : "";
+  std::string code = std::regex_replace(line, kLiteral, "");
+  code.resize(std::min(code.size(), code.find("//")));
+  for (std::sregex_iterator each(line.begin(), line.end(), kLiteral); each != std::sregex_iterator(); ++each) {
+    const std::string text = (*each)[1];
+    // A test with ends_with() has only the last words of a name.
+    const auto is_named = [&](const std::string& name) { return name.ends_with(text) && std::isupper(text[0]) != 0; };
+    if (!text.empty() && line.find("//") > static_cast<size_t>(each->position()) &&
+        std::ranges::any_of(kafka_requests(), is_named))
+      return text;
+  }
+  if (code.find("KafkaError") != std::string::npos) return "KafkaError";
+  std::smatch match;
+  return !is_among(path, kReadsFlinkSection) && std::regex_search(code, match, kFlink) ? match.str() : "";
+}
+
+TEST(Names, neutral_code_of_real_runs_names_no_request_of_kafka_and_does_not_ask_for_flink) {
+  std::vector<std::string> complaints;
+  for (const SourceFile* file : room_files({"real"}))
+    for (size_t i = 0; i < file->lines.size(); ++i)
+      if (const std::string leak = adapter_leak(file->path, file->lines[i]); !leak.empty())
+        complaints.push_back(at(*file, i + 1, leak + " belongs to an adapter; ask operation_of(), Analysis or Engine"));
+  EXPECT_TRUE(complaints.empty()) << join(complaints);
+}
+
+TEST(Names, a_request_or_a_question_for_flink_is_found_outside_the_adapters_only) {
+  constexpr std::string_view kNeutral = "real/run/finish.cc";
+  EXPECT_EQ(adapter_leak(kNeutral, R"(if (each.api == "Produce") return;)"), "Produce");
+  EXPECT_EQ(adapter_leak(kNeutral, R"(return api.ends_with("GroupHeartbeat");)"), "GroupHeartbeat");
+  EXPECT_EQ(adapter_leak(kNeutral, "const faults::KafkaError* error = nullptr;"), "KafkaError");
+  EXPECT_EQ(adapter_leak(kNeutral, "if (header.flink_version.empty()) return;"), "flink_version");
+  EXPECT_EQ(adapter_leak("real/application/experiment.cc", "if (spec.flink.given()) return;"), "flink");
+  EXPECT_NE(adapter_leak(kNeutral, R"(#include "real/flink/cluster.h")"), "");
+  EXPECT_EQ(adapter_leak(kNeutral, R"(say("Flink sent a Produce");  // as "Produce" in Flink)"), "");
+  EXPECT_EQ(adapter_leak("real/kafka/steps.cc", R"({"Produce", "log.produce"},)"), "");
+  EXPECT_EQ(adapter_leak("real/application/system.cc", "if (spec.flink.given()) return;"), "");
 }
 
 /// Whether `line` searches a text for people for two or more words.

@@ -84,7 +84,7 @@ class Program : public NodeProcess {
   bool paused_ = false;
 };
 
-class Broker final : public Program {
+class BrokerProgram final : public Program {
  public:
   using Program::Program;
 
@@ -337,7 +337,7 @@ class Copier final : public Program {
 }  // namespace
 
 std::unique_ptr<NodeProcess> Programs::create(const NodePlace& node, ProcessOrder order) {
-  if (node.role == "broker") return std::make_unique<Broker>(network_, kafka_, node.id, std::move(order));
+  if (node.role == "broker") return std::make_unique<BrokerProgram>(network_, kafka_, node.id, std::move(order));
   if (order.command.arguments.front() == "exit")
     return std::make_unique<Script>(network_, kafka_, node.id, std::move(order));
   if (order.command.arguments.front() == "copier")
