@@ -1,9 +1,15 @@
 // The only place that knows all adapters, and chooses among them.
+#include <algorithm>
+#include <iterator>
+
+#include "real/cause/message_text.h"
 #include "real/cause/pattern_set.h"
 #include "real/flink/analysis/analysis.h"
 #include "real/flink/engine.h"
 #include "real/judge/review.h"
 #include "real/kafka/analysis/analysis.h"
+#include "real/kafka/analysis/input_steps.h"
+#include "real/kafka/causes/labels.h"
 #include "real/kafka/operations.h"
 #include "real/progress/tracker.h"
 
@@ -37,5 +43,19 @@ std::unique_ptr<Engine> engine_of(const scenarios::Scenario& scenario) {
 }
 
 Operation operation_of(const Exchange& exchange) { return kafka_operation(exchange.api); }
+
+std::string message_text(const Exchange& exchange, const TopicPartition& subject) {
+  if (exchange.api == kServiceApi) return exchange.reply ? "reply" : "request";
+  return kafka_message_text(exchange, subject);
+}
+
+std::vector<InputStep> steps_of(const Record& record, std::span<const ResultPlace> results) {
+  std::vector<InputStep> steps = service_steps_of(record);
+  const auto of_services = std::ssize(steps);
+  std::ranges::move(kafka_steps_of(record, results), std::back_inserter(steps));
+  std::inplace_merge(steps.begin(), steps.begin() + of_services, steps.end(),
+                     [](const InputStep& one, const InputStep& other) { return one.exchange < other.exchange; });
+  return steps;
+}
 
 }  // namespace wavetank::real

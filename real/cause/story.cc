@@ -1,4 +1,4 @@
-// A message is labelled with its API and the few fields that explanations rest on.
+// Each call becomes up to two steps of the diagram: its request and its reply.
 #include "real/cause/story.h"
 
 #include <fmt/format.h>
@@ -7,57 +7,17 @@
 #include <utility>
 
 #include "faults/kafka_errors.h"
+#include "real/cause/message_text.h"
 #include "real/proxy/protocol.h"
 
 namespace wavetank::real {
-namespace {
-
-std::string records_text(int64_t count) { return fmt::format("{} {}", count, count == 1 ? "record" : "records"); }
-
-std::string request_details(const Exchange& request, const PartitionEntry* entry) {
-  if (request.api == "EndTxn") return request.field("Committed") == "1" ? "commit" : "abort";
-  if (entry == nullptr) return {};
-  std::string name = partition_name({entry->topic, entry->partition});
-  if (request.api == "Produce")
-    return fmt::format("{} to {}{}{}", records_text(entry->records), name,
-                       request.producer_id >= 0 ? fmt::format(", sequence {}", entry->sequence) : "",
-                       request.field("Acks") == "0" ? ", acks=0" : "");
-  if (request.api == "OffsetFetch") return name + (request.field("RequireStable") == "1" ? ", stable only" : "");
-  if (entry->offset < 0) return name;
-  return fmt::format("{} {} {}{}", name, request.api == "Fetch" ? "from" : "at", entry->offset,
-                     request.api == "TxnOffsetCommit" && request.epoch < 0 ? ", no generation" : "");
-}
-
-std::string reply_details(const Exchange& reply, const PartitionEntry* entry) {
-  if (const int16_t error = entry != nullptr && reply.error == 0 ? entry->error : reply.any_error(); error != 0)
-    return error_text(error);
-  if (entry == nullptr) return "ok";
-  const std::string name = partition_name({entry->topic, entry->partition});
-  if (reply.api == "Fetch" && entry->records > 0)
-    return entry->records == 1
-               ? fmt::format("offset {} of {}", entry->offset, name)
-               : fmt::format("offsets {} to {} of {}", entry->offset, entry->offset + entry->records - 1, name);
-  if (reply.api == "OffsetFetch" && entry->offset < 0) return "no committed offset";
-  if (reply.api == "Produce") return fmt::format("ok, at offset {}", entry->offset);
-  return entry->offset >= 0 ? fmt::format("offset {}", entry->offset) : "ok";
-}
-
-}  // namespace
 
 Story& Story::say(const std::string& text) {
   text_ += (text_.empty() || text.empty() ? "" : " ") + text;
   return *this;
 }
 
-std::string Story::details(const Exchange& exchange) const {
-  if (exchange.api == kServiceApi) return exchange.reply ? "reply" : "request";
-  const PartitionEntry* entry = entry_for(&exchange, subject_);
-  if (entry == nullptr && exchange.api == "Produce" && !exchange.partitions.empty())
-    entry = &exchange.partitions.front();
-  if (exchange.reply) return reply_details(exchange, entry);
-  const std::string more = request_details(exchange, entry);
-  return exchange.api + (more.empty() ? "" : " " + more);
-}
+std::string Story::details(const Exchange& exchange) const { return message_text(exchange, subject_); }
 
 void Story::add(const Exchange& exchange, bool decisive) {
   using Kind = scenarios::DiagramStep::Kind;
@@ -75,11 +35,12 @@ Story& Story::show(const Call* call, bool decisive) {
   if (call == nullptr || std::ranges::count(shown_, call) != 0) return *this;
   shown_.push_back(call);
   if (node_ == kNoNode) node_ = call->by.node;
-  const PartitionEntry* const fetched = call->api() == "Fetch" ? entry_for(call->reply, subject_) : nullptr;
+  const PartitionEntry* const fetched =
+      call->operation() == Operation::kFetch ? entry_for(call->reply, subject_) : nullptr;
   const bool only_reply = fetched != nullptr && fetched->records > 0;
   if (!only_reply) {
     add(*call->request, decisive);
-    if (call->reply != nullptr && call->api() != "Fetch") add(*call->reply, false);
+    if (call->reply != nullptr && call->operation() != Operation::kFetch) add(*call->reply, false);
     return *this;
   }
   // A batch can begin before the offset that was asked for.

@@ -1,4 +1,4 @@
-// One pass over the exchanges. A step begins with its request, and its reply then completes it.
+// The steps of services that no adapter parses, by the input ids in their messages.
 #include "real/record/steps.h"
 
 #include <algorithm>
@@ -10,199 +10,38 @@ namespace {
 using StepKind = InputStep::Kind;
 using StepOutcome = InputStep::Outcome;
 
+}  // namespace
+
 void unite_inputs(std::vector<uint32_t>& inputs, const std::vector<uint32_t>& more) {
   inputs.insert(inputs.end(), more.begin(), more.end());
   std::ranges::sort(inputs);
   inputs.erase(std::unique(inputs.begin(), inputs.end()), inputs.end());
 }
 
-/// After these errors, the broker may or may not have acted.
-StepOutcome outcome_of_error(int16_t error) {
-  constexpr int16_t kRequestTimedOut = 7;
-  constexpr int16_t kNotEnoughReplicasAfterAppend = 20;
-  if (error == 0) return StepOutcome::kOk;
-  return error == kRequestTimedOut || error == kNotEnoughReplicasAfterAppend ? StepOutcome::kUnknown
-                                                                             : StepOutcome::kFailed;
-}
-
-std::optional<StepKind> kind_of_request(const Exchange& request) {
-  const bool heartbeat = request.api.ends_with("GroupHeartbeat");
-  if (request.api == "Produce") return StepKind::kWrite;
-  if (request.api.ends_with("OffsetCommit")) return StepKind::kAcknowledge;
-  if (request.api == "EndTxn") return request.field("Committed") == "1" ? StepKind::kCommit : StepKind::kAbort;
-  if (request.api == "JoinGroup" || (heartbeat && request.epoch == 0)) return StepKind::kJoin;
-  if (request.api == "LeaveGroup" || (heartbeat && request.epoch < 0)) return StepKind::kLeave;
-  return std::nullopt;
-}
-
-/// Inputs by the offsets at which they, or their results, are.
-class InputsByOffset {
- public:
-  void add(const TopicPartition& partition, int64_t offset, uint32_t input) {
-    places_[partition].emplace(offset, input);
-  }
-
-  /// `to` is exclusive.
-  std::vector<uint32_t> between(const TopicPartition& partition, int64_t from, int64_t to) const {
-    std::vector<uint32_t> inputs;
-    if (const auto known = places_.find(partition); known != places_.end())
-      for (auto each = known->second.lower_bound(from); each != known->second.end() && each->first < to; ++each)
-        inputs.push_back(each->second);
-    unite_inputs(inputs, {});
-    return inputs;
-  }
-
- private:
-  std::map<TopicPartition, std::multimap<int64_t, uint32_t>> places_;
-};
-
-class StepReader {
- public:
-  StepReader(const Record& record, std::span<const ResultPlace> results) : record_(record) {
-    for (uint32_t index = 0; index < record.input.size(); ++index)
-      if (const InputEntry& input = record.input[index]; !input.request && input.offset >= 0)
-        places_.add({input.topic, input.partition}, input.offset, index);
-    for (const ResultPlace& result : results) places_.add(result.partition, result.offset, result.input);
-  }
-
-  std::vector<InputStep> read() {
-    for (; index_ < record_.exchanges.size(); ++index_) {
-      const Exchange& exchange = record_.exchanges[index_];
-      if (exchange.server >= record_.header.nodes.size()) continue;
-      if (exchange.api == kServiceApi)
-        read_service_message(exchange);
-      else if (exchange.decoded && exchange.api == "Fetch")
-        read_fetch(exchange);
-      else if (exchange.decoded && exchange.reply)
-        read_reply(exchange);
-      else if (exchange.decoded)
-        read_request(exchange);
-    }
-    return std::move(steps_);
-  }
-
- private:
-  using GroupPartition = std::pair<std::string, TopicPartition>;
-
-  void read_service_message(const Exchange& message) {
-    const std::vector<RecordedNode>& nodes = record_.header.nodes;
+std::vector<InputStep> service_steps_of(const Record& record) {
+  const std::vector<RecordedNode>& nodes = record.header.nodes;
+  std::vector<InputStep> steps;
+  ServiceSteps services;
+  std::map<uint32_t, size_t> unanswered;  // a step, by its connection
+  for (size_t index = 0; index < record.exchanges.size(); ++index) {
+    const Exchange& message = record.exchanges[index];
+    if (message.server >= nodes.size() || message.api != kServiceApi) continue;
     const bool between_members = nodes[message.client].role == nodes[message.server].role;
     const bool dropped = message.treatment == Treatment::kDropped;
-    if (const auto asked = unanswered_.extract({message.connection, 0}); asked && message.reply && !dropped)
-      steps_[asked.mapped().front()].answered = message.at + message.delay;
-    std::optional<InputStep> step = services_.step_of(message, between_members);
-    services_.note(message);
-    if (!step) return;
+    if (const auto asked = unanswered.extract(message.connection); asked && message.reply && !dropped)
+      steps[asked.mapped()].answered = message.at + message.delay;
+    std::optional<InputStep> step = services.step_of(message, between_members);
+    services.note(message);
+    if (!step) continue;
     // A file may have any number there.
-    std::erase_if(step->inputs, [&](uint32_t input) { return input >= record_.input.size(); });
-    step->exchange = index_;
+    std::erase_if(step->inputs, [&](uint32_t input) { return input >= record.input.size(); });
+    step->exchange = index;
     if (step->kind == StepKind::kDeliver) step->outcome = StepOutcome::kOk;
     if (dropped) step->outcome = StepOutcome::kFailed;
-    if (!message.reply) unanswered_[{message.connection, 0}] = {steps_.size()};
-    steps_.push_back(std::move(*step));
+    if (!message.reply) unanswered[message.connection] = steps.size();
+    steps.push_back(std::move(*step));
   }
-
-  InputStep& add(StepKind kind, const Exchange& exchange) {
-    const bool lost = exchange.treatment == Treatment::kDropped || exchange.treatment == Treatment::kRejected;
-    return steps_.emplace_back(InputStep{kind, lost ? StepOutcome::kFailed : StepOutcome::kUnknown, exchange.at,
-                                         exchange.client, exchange.server, index_});
-  }
-
-  /// A batch can begin before the offset that was asked for, and the client skips those records.
-  void read_fetch(const Exchange& exchange) {
-    for (const PartitionEntry& entry : exchange.partitions) {
-      const TopicPartition partition{entry.topic, entry.partition};
-      int64_t& position = positions_[{exchange.client, partition}];
-      if (!exchange.reply) position = entry.offset;
-      if (!exchange.reply || entry.records <= 0 || entry.offset < 0 || entry.records > INT64_MAX - entry.offset)
-        continue;
-      InputStep& step = add(StepKind::kDeliver, exchange);
-      if (step.outcome != StepOutcome::kFailed) step.outcome = StepOutcome::kOk;
-      step.partition = partition;
-      step.inputs = places_.between(partition, std::max(entry.offset, position), entry.offset + entry.records);
-    }
-  }
-
-  /// The partitions of a write or an acknowledgement succeed or fail separately, so each has its own step.
-  void read_request(const Exchange& request) {
-    const std::optional<StepKind> kind = kind_of_request(request);
-    if (!kind) return;
-    const size_t first = steps_.size();
-    if (kind != StepKind::kWrite && kind != StepKind::kAcknowledge) add(*kind, request);
-    if (kind == StepKind::kCommit || kind == StepKind::kAbort)
-      for (const size_t part : transactions_[request.transaction])
-        unite_inputs(steps_[first].inputs, steps_[part].inputs);
-    for (const PartitionEntry& entry : request.partitions) {
-      if (kind != StepKind::kWrite && kind != StepKind::kAcknowledge) break;
-      if (!request.transaction.empty()) transactions_[request.transaction].push_back(steps_.size());
-      InputStep& step = add(*kind, request);
-      step.partition = {entry.topic, entry.partition};
-      if (kind == StepKind::kAcknowledge)
-        step.inputs = places_.between(step.partition, committed_[{request.group, step.partition}], entry.offset);
-    }
-    std::vector<size_t>& waiting = unanswered_[{request.connection, request.correlation}];
-    for (size_t step = first; step < steps_.size(); ++step) waiting.push_back(step);
-  }
-
-  static const PartitionEntry* entry_of_step(const Exchange& exchange, const InputStep& step) {
-    const auto found = std::ranges::find_if(exchange.partitions, [&](const PartitionEntry& each) {
-      return each.partition == step.partition.partition && each.topic == step.partition.topic;
-    });
-    return found == exchange.partitions.end() ? nullptr : &*found;
-  }
-
-  void read_reply(const Exchange& reply) {
-    // A new producer aborts what its predecessor has left open.
-    if (reply.api == "InitProducerId" && reply.error == 0) transactions_.erase(reply.transaction);
-    const auto asked = unanswered_.extract({reply.connection, reply.correlation});
-    if (!asked) return;
-    for (const size_t index : asked.mapped()) {
-      InputStep& step = steps_[index];
-      const PartitionEntry* const answer = entry_of_step(reply, step);
-      if (reply.treatment != Treatment::kDropped) step.answered = reply.at + reply.delay;
-      if (step.outcome == StepOutcome::kFailed) continue;
-      // The proxy writes an error only into the reply to a request that the broker has carried out.
-      step.outcome = reply.treatment == Treatment::kRejected
-                         ? StepOutcome::kOk
-                         : outcome_of_error(reply.error != 0 || answer == nullptr ? reply.error : answer->error);
-      if (step.outcome == StepOutcome::kOk) take_effect(step, answer);
-    }
-  }
-
-  void take_effect(InputStep& step, const PartitionEntry* answer) {
-    const Exchange& request = record_.exchanges[step.exchange];
-    const PartitionEntry* const sent = entry_of_step(request, step);
-    if (step.kind == StepKind::kWrite && sent != nullptr && answer != nullptr && answer->offset >= 0 &&
-        sent->records <= INT64_MAX - answer->offset)
-      step.inputs = places_.between(step.partition, answer->offset, answer->offset + sent->records);
-    if (request.transaction.empty()) return note_committed(step);
-    if (step.kind != StepKind::kCommit && step.kind != StepKind::kAbort) return;
-    for (const size_t part : std::exchange(transactions_[request.transaction], {}))
-      if (step.kind == StepKind::kCommit) note_committed(steps_[part]);
-  }
-
-  void note_committed(const InputStep& step) {
-    const Exchange& request = record_.exchanges[step.exchange];
-    const PartitionEntry* const sent = entry_of_step(request, step);
-    if (step.kind == StepKind::kAcknowledge && step.outcome == StepOutcome::kOk && sent != nullptr)
-      committed_[{request.group, step.partition}] = sent->offset;
-  }
-
-  const Record& record_;
-  size_t index_ = 0;  // of the current exchange
-  std::vector<InputStep> steps_;
-  ServiceSteps services_;
-  InputsByOffset places_;
-  std::map<std::pair<uint32_t, int32_t>, std::vector<size_t>> unanswered_;  // steps, by connection and correlation id
-  std::map<std::string, std::vector<size_t>> transactions_;                 // the steps of each open one
-  std::map<std::pair<NodeId, TopicPartition>, int64_t> positions_;
-  std::map<GroupPartition, int64_t> committed_;
-};
-
-}  // namespace
-
-std::vector<InputStep> steps_of(const Record& record, std::span<const ResultPlace> results) {
-  return StepReader(record, results).read();
+  return steps;
 }
 
 std::vector<uint32_t> ServiceSteps::delivered_by(const Exchange& message) const {

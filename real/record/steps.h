@@ -44,8 +44,13 @@ struct ResultPlace {
 };
 
 /// Ascending in time. A write to Kafka covers the inputs of the `results` that it stored. A commit or an abort covers
-/// those of its transaction's writes and acknowledgements.
+/// those of its transaction's writes and acknowledgements. Each adapter reads its own; see real/adapters.
 std::vector<InputStep> steps_of(const Record& record, std::span<const ResultPlace> results = {});
+
+/// The part of steps_of() that needs no adapter.
+std::vector<InputStep> service_steps_of(const Record& record);
+/// Adds `more` to `inputs`, which are then ascending and unique.
+void unite_inputs(std::vector<uint32_t>& inputs, const std::vector<uint32_t>& more);
 
 /// The names by which a fault plan selects the steps of a service.
 struct ServiceStepName {

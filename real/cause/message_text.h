@@ -1,0 +1,13 @@
+// The label of a message in a diagram.
+#pragma once
+
+#include <string>
+
+#include "real/record/record.h"
+
+namespace wavetank::real {
+
+/// It gives details only of `subject`, if the message names that. Each adapter labels its own; see real/adapters.
+std::string message_text(const Exchange& exchange, const TopicPartition& subject);
+
+}  // namespace wavetank::real

@@ -1,0 +1,13 @@
+// The labels of Kafka's requests and replies in a diagram.
+#pragma once
+
+#include <string>
+
+#include "real/record/record.h"
+
+namespace wavetank::real {
+
+/// As message_text().
+std::string kafka_message_text(const Exchange& exchange, const TopicPartition& subject);
+
+}  // namespace wavetank::real
