@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "faults/kafka_errors.h"
 #include "real/proxy/protocol.h"
 
 namespace wavetank::real {

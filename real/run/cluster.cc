@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "env/check.h"
+#include "faults/kafka_errors.h"
 #include "real/progress/obstacles.h"
 #include "real/record/operation.h"
 #include "real/run/machines.h"

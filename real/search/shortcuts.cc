@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "real/kafka/servers.h"
+
 namespace wavetank::real {
 namespace {
 
