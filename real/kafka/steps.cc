@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "faults/kafka_errors.h"
 #include "real/proxy/protocol.h"
 
 namespace wavetank::real {
@@ -17,8 +18,8 @@ constexpr ProtocolStep kProtocolSteps[] = {
     {"OffsetCommit", "log.commit-offset", "", true},
     {"Produce", "producer.produce", "producer.produced", true},
     {"Produce", "log.produce", "log.produced", true},
-    {"JoinGroup", "group.join", "group.joined", true},
-    {"SyncGroup", "group.sync", "group.synced", true},
+    {"JoinGroup", "group.join", "group.joined", true, true},
+    {"SyncGroup", "group.sync", "group.synced", true, true},
     {"Heartbeat", "group.heartbeat", "group.heartbeat-reply", true},
     {"ConsumerGroupHeartbeat", "group.consumer-heartbeat", "group.consumer-assignment", true},
     {"LeaveGroup", "group.leave", "group.left", false},

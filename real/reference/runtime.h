@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "real/application/spec.h"
 #include "real/run/driver.h"
+#include "real/spec/application.h"
 
 namespace wavetank::real {
 

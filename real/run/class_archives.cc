@@ -66,7 +66,7 @@ Platform with_jvm_options(Platform platform, std::map<std::string, std::string> 
                                                                                  const WorldWork& work) {
     return platform(order, [&](const World& world) {
       WithJvmOptions processes(world.processes, options, creator);
-      return work({world.sandbox, world.loop, world.network, world.sockets, processes, world.kafka, world.machines});
+      return work({world.sandbox, world.loop, world.network, world.sockets, processes, world.broker, world.machines});
     });
   };
 }

@@ -56,8 +56,7 @@ Deployment::Deployment(const Experiment& experiment, uint64_t seed, const RealOp
     : experiment_(experiment),
       options_(options),
       setup_(setup_for(experiment, options)),
-      site_(world, setup_, options.kafka, prepared_record(experiment, seed, options),
-            experiment.scenario().system.kind().vocabulary),
+      site_(world, setup_, prepared_record(experiment, seed, options), experiment.scenario().system.kind().vocabulary),
       services_(site_),
       input_(site_, experiment, options.burst),
       outputs_(experiment.other_outputs(site_)) {
@@ -177,6 +176,12 @@ int64_t Deployment::progress() {
         furthest = std::max(furthest, read->position);
     sum += furthest;
   }
+  return sum;
+}
+
+Duration Deployment::recovery_allowance() const {
+  Duration sum;
+  for (const std::unique_ptr<Output>& output : outputs_) sum += output->recovery_allowance();
   return sum;
 }
 

@@ -5,6 +5,8 @@
 #include <set>
 #include <tuple>
 
+#include "real/record/operation.h"
+
 namespace wavetank::real {
 namespace {
 
@@ -48,8 +50,8 @@ InputFeeder::InputFeeder(Site& site, const Experiment& experiment, bool burst)
 
 void InputFeeder::connect() {
   site_.world.network.within(site_.setup.roster.nodes_of("client").at(0), [&] {
-    producer_ = site_.world.kafka.producer(site_.direct_servers(), site_.setup.kafka.producer,
-                                           site_.recorder.record().header.inputs);
+    producer_ = site_.world.broker.producer(site_.servers->direct_addresses(), site_.setup.kafka.producer,
+                                            site_.recorder.record().header.inputs);
   });
   site_.wake_at(site_.now());
 }
@@ -74,7 +76,7 @@ void InputFeeder::finish_preloading() {
     site_.pause(site_.setup.preload_settle);
     for (; next < record.exchanges.size(); ++next)
       if (const Exchange& each = record.exchanges[next];
-          !each.reply && (each.api == "Fetch" || each.api.ends_with("OffsetCommit")))
+          !each.reply && (operation_of(each) == Operation::kFetch || operation_of(each) == Operation::kAcknowledge))
         for (const PartitionEntry& entry : each.partitions)
           positions.insert({each.client, each.api, {entry.topic, entry.partition}, entry.offset});
   }

@@ -55,7 +55,7 @@ std::set<std::string> selected_roles(const faults::Fault& fault, std::string_vie
   return roles;
 }
 
-bool is_kafka_role(const std::string& role) { return role == "broker" || role == "controller"; }
+bool is_kafka_role(const std::string& role) { return is_broker_or_controller(kind_of_role(role)); }
 
 /// "" if no step has this name.
 std::string_view api_of(const std::string& name, const Setup& setup) {
@@ -145,7 +145,8 @@ void ProblemList::check_faults(const Setup& setup, bool isolated) {
     refuse("cluster", fmt::format("a real run has at most {} nodes", kMostNodes));
   for (size_t index = 0; index < scenario_.faults.faults.size(); ++index) {
     const faults::Fault& fault = scenario_.faults.faults[index];
-    std::string wrong = setup.flink && fault.kind == "rescale" ? "" : wrong_with_kind(fault.kind, isolated);
+    std::string wrong =
+        std::ranges::count(setup.engine_faults, fault.kind) != 0 ? "" : wrong_with_kind(fault.kind, isolated);
     if (wrong.empty()) wrong = wrong_with_effect(fault, setup);
     if (wrong.empty()) wrong = wrong_with_trigger(fault.trigger, setup);
     if (wrong.empty() && fault.until) wrong = wrong_with_trigger(*fault.until, setup);

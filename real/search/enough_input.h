@@ -3,7 +3,7 @@
 
 #include <optional>
 
-#include "real/application/spec.h"
+#include "real/spec/application.h"
 
 namespace wavetank::real {
 

@@ -4,10 +4,10 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "real/flink/analysis/account.h"
+#include "real/flink/analysis/events.h"
 #include "real/flink/cluster.h"
 #include "real/flink/installation.h"
-#include "real/judge/account.h"
-#include "real/record/flink_events.h"
 
 namespace wavetank::real {
 namespace {

@@ -1,0 +1,19 @@
+// What the result of a Flink job's run has beyond that of any application.
+#pragma once
+
+#include "real/cause/damage.h"
+#include "scenarios/result.h"
+
+namespace wavetank::real {
+
+/// Adds the checkpoints, restarts, exceptions and late records. `run` must have all its findings, because a job that
+/// only a standalone cluster lets fail becomes inconclusive.
+void describe_flink_job(const Record& record, scenarios::RunResult& run);
+
+/// Makes the guarantees inconclusive if the input, and not the job, can explain their damage.
+void doubt_flink_input(const Record& record, const std::vector<DamagedResult>& damaged, scenarios::RunResult& run);
+
+/// A sentence with Flink's version and each setting of the job that the run has replaced.
+std::string flink_settings_text(const RecordHeader& header);
+
+}  // namespace wavetank::real

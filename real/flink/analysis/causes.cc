@@ -1,0 +1,340 @@
+// Why a Flink job failed. Its checkpoints decide what is replayed, so the patterns of committed offsets do not apply.
+#include "real/flink/analysis/causes.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "real/cause/known_patterns.h"
+#include "real/flink/analysis/events.h"
+#include "real/kafka/causes/patterns.h"
+
+namespace wavetank::real {
+namespace {
+
+/// "checkpoint 7" or "savepoint 7".
+std::string snapshot_name(const FlinkEvent& event) {
+  return fmt::format("{} {}", event.name.substr(0, event.name.find('.')), event.number);
+}
+
+/// Holds one story. A pattern adds to it only if it applies.
+class FlinkCause {
+ public:
+  /// `restore` is a job.deploying among `events`, or null.
+  FlinkCause(const Calls& calls, const FlinkCauses::Facts& facts, const FlinkEvent* restore, TopicPartition subject)
+      : calls_(calls),
+        events_(facts.events),
+        expired_(facts.expired),
+        restore_(restore),
+        story_(calls, std::move(subject)) {
+    tell_recovery();
+  }
+
+  /// Needs a restore.
+  Explanation of_damage(const Trail& trail) {
+    if (was_written_before_restore(trail)) return std::nullopt;
+    if (restore_->number == 0 && completed_ != nullptr)
+      return was_published_before_faults(trail) ? std::nullopt : end(trail, kNoHighAvailability);
+    if (trail.is(DamagedResult::Kind::kDuplicated))
+      return was_written_again(trail) ? end(trail, kAtLeastOnceSink) : std::nullopt;
+    if (restore_->number == 0 && skipped_input(trail)) return end(trail, kLatestOffset);
+    if (const FlinkCauses::Expiry* const expiry = expiry_of(trail)) {
+      tell_expiry(*expiry);
+      return end(trail, kExpiredTransaction);
+    }
+    // A result that was sent had not been dropped as late.
+    const bool sent = trail.is(DamagedResult::Kind::kLost) && !trail.batches().empty();
+    if (const FlinkEvent* const late = sent ? nullptr : first_named(events_, "window.late", {restore_->at})) {
+      story_.note(late->at, late->node, late->detail + " drops late records", true)
+          .say(fmt::format("Flink then dropped {}.", late_records_text(events_)));
+      return end(trail, kLateRecords);
+    }
+    if (restore_->number == 0) return std::nullopt;
+    if (trail.is(DamagedResult::Kind::kLost)) return was_buffered(trail) ? end(trail, kUnflushedBuffer) : std::nullopt;
+    const std::vector<StoredRecord>& found = trail.result().found;
+    if (found.empty() || found.back().written < restore_->at || first_named(events_, "window.late") != nullptr)
+      return std::nullopt;
+    story_.show(trail.batches().empty() ? nullptr : trail.batches().back(), true)
+        .say("Flink counted no late record, yet the restored job computed other values than without the fault.");
+    return end(trail, kUncheckpointedState);
+  }
+
+  Explanation of_stall() {
+    constexpr int kFewestLoopRestarts = 3;
+    for (const scenarios::ProcessLog& log : record_.logs)
+      for (const scenarios::LogLine& line : log.lines)
+        if (const size_t at = line.text.find("Cannot map checkpoint/savepoint state"); at != std::string::npos)
+          return story_.say(fmt::format("{} logged: {}", log.node, line.text.substr(at))).as(kUnmappedState);
+    const FlinkEvent* const failed = last_named(events_, "job.failed");
+    const auto restarts = std::ranges::count_if(events_, [&](const FlinkEvent& each) {
+      return each.name == "job.restarting" && each.at > record_.ending.healed;
+    });
+    if (failed == nullptr && restarts < kFewestLoopRestarts) return std::nullopt;
+    const bool expired = !expired_.empty();
+    if (expired) tell_expiry(expired_.front());
+    story_.say(failed != nullptr ? "The job then failed permanently."
+                                 : fmt::format("The job restarted {} times after the last fault.", restarts));
+    const FlinkEvent* last = failed;
+    for (const FlinkEvent& each : events_)
+      if (failed == nullptr && (each.name == "task.failed" || each.name == "checkpoint.aborted")) last = &each;
+    if (last != nullptr)
+      story_.note(last->at, last->node, last->name, !expired)
+          .say(fmt::format("The last exception was `{}`.", last->detail));
+    return story_.as(expired ? kExpiredTransaction : failed != nullptr ? kJobFailed : kRestartLoop);
+  }
+
+  Story& story() { return story_; }
+
+ private:
+  Explanation end(const Trail& trail, const Pattern& pattern) { return story_.say(trail.consequence()).as(pattern); }
+
+  void tell_recovery() {
+    using enum ProcessEvent::Kind;
+    const Time until = restore_ != nullptr ? restore_->at : record_.ending.healed;
+    for (const FlinkEvent& each : events_)
+      if (each.name.ends_with("point.completed") && each.at < (restore_ != nullptr ? until : record_.first_fault()))
+        completed_ = &each;
+    const std::string saved = completed_ == nullptr ? "" : snapshot_name(*completed_);
+    if (completed_ != nullptr)
+      story_.note(completed_->at, completed_->node, "completes " + saved)
+          .say(fmt::format("Flink completed {} at {}.", saved, for_people(completed_->at - Time{})));
+    for (const ProcessEvent& event : record_.events)
+      if ((event.kind == kEnded || event.kind == kPaused) && event.at <= until &&
+          (completed_ == nullptr || event.at >= completed_->at))
+        story_.show(&event).say(fmt::format("{} was {} at {}.", calls_.name(event.node),
+                                            event.kind == kEnded ? "killed" : "paused", for_people(event.at - Time{})));
+    if (restore_ == nullptr) return;
+    story_.at("at the job's restart at " + to_string(until, 3));
+    const std::string source = restore_->number == 0 ? "without a checkpoint"
+                               : completed_ != nullptr && completed_->number == restore_->number
+                                   ? "from " + saved
+                                   : fmt::format("from checkpoint {}", restore_->number);
+    story_.note(until, restore_->node, "restarts the job " + source, restore_->number == 0 && completed_ != nullptr)
+        .say(fmt::format("At {}, the job restarted {}.", for_people(until - Time{}), source));
+  }
+
+  /// Whether a fault-free run has published a lost result by the time of the first fault. No restart undoes a commit.
+  bool was_published_before_faults(const Trail& trail) const {
+    const std::optional<StoredRecord>& expected = trail.result().expected;
+    return trail.is(DamagedResult::Kind::kLost) && expected && expected->seen < record_.first_fault();
+  }
+
+  bool was_written_before_restore(const Trail& trail) const {
+    const std::vector<StoredRecord>& found = trail.result().found;
+    return !trail.is(DamagedResult::Kind::kLost) && !found.empty() &&
+           std::ranges::all_of(found, [&](const StoredRecord& each) { return each.written < restore_->at; });
+  }
+
+  bool was_replayed(const InputEntry& input) const {
+    const std::vector<const Call*> fetches = calls_.deliveries(input);
+    return !fetches.empty() && fetches.back()->sent() >= restore_->at;
+  }
+
+  bool was_written_again(const Trail& trail) {
+    const std::vector<StoredRecord>& copies = trail.result().found;
+    const Stream* const output = record_.stream(trail.result().output, false);
+    const auto earlier =
+        std::ranges::count_if(copies, [&](const StoredRecord& each) { return each.seen < restore_->at; });
+    if (output == nullptr || output->transactional || earlier == 0 || earlier == std::ssize(copies)) return false;
+    for (const Batch* batch : trail.batches()) story_.show(batch, batch == trail.batches().back());
+    story_.say("The sink had already made a result visible without a transaction, and the replay wrote it again.");
+    return true;
+  }
+
+  bool skipped_input(const Trail& trail) {
+    for (const size_t index : trail.result().inputs) {
+      // A skipped record also lowers the results of later ones, so look at the first of its partition.
+      const InputEntry first{
+          .topic = record_.input[index].topic, .partition = record_.input[index].partition, .offset = 0};
+      const Call* const listed = was_replayed(first) ? nullptr : calls_.first("ListOffsets", [&](const Call& call) {
+        const PartitionEntry* const entry = entry_for(call.reply, partition_of(first));
+        return call.sent() >= restore_->at && entry != nullptr && entry->offset > 0;
+      });
+      if (listed == nullptr) continue;
+      story_.show(listed, true)
+          .say(fmt::format("The source started at the end of {}, offset {}, and skipped the records before it.",
+                           partition_name(partition_of(first)), entry_for(listed->reply, partition_of(first))->offset));
+      return true;
+    }
+    return false;
+  }
+
+  /// The expired transaction that held a missing result or update. If no batch is known to have carried that, the
+  /// expired transactions must have had a record for each damaged result.
+  const FlinkCauses::Expiry* expiry_of(const Trail& trail) const {
+    const bool sent = trail.is(DamagedResult::Kind::kLost) && !trail.batches().empty();
+    const FlinkCauses::Expiry* first = nullptr;
+    int64_t records = 0;
+    for (const FlinkCauses::Expiry& expiry : expired_) {
+      if (sent && std::ranges::any_of(trail.batches(),
+                                      [&](const Batch* each) { return same_producer(*each->call, *expiry.write); }))
+        return &expiry;
+      const auto own = expiry.records.find(trail.result().output);
+      if (own == expiry.records.end()) continue;
+      records += own->second;
+      if (first == nullptr) first = &expiry;
+    }
+    if (sent || first == nullptr) return nullptr;
+    return std::ranges::count(trail.evidence().damaged, trail.result().output, &DamagedResult::output) <= records
+               ? first
+               : nullptr;
+  }
+
+  void tell_expiry(const FlinkCauses::Expiry& expiry) {
+    const Call& refused = *expiry.refused;
+    story_.show(expiry.write)
+        .show(&refused, true)
+        .say(fmt::format("The sink's commit of the transaction {} {}: it came {} after the first write, and "
+                         "`transaction.timeout.ms` is {}.",
+                         refused.request->transaction, failure_text(refused),
+                         for_people(refused.sent() - expiry.write->sent()), for_people(expiry.timeout)));
+  }
+
+  bool was_buffered(const Trail& trail) {
+    if (!trail.names_input() || std::ranges::any_of(trail.batches(), &Batch::accepted)) return false;
+    const std::vector<const Call*> fetches = calls_.deliveries(trail.input());
+    if (fetches.empty() || was_replayed(trail.input())) return false;
+    story_.show(fetches.back(), true)
+        .say(fmt::format(
+            "The checkpoint covers {}, so the source did not read it again, but its result had not been written.",
+            place_text(trail.input())));
+    return true;
+  }
+
+  const Calls& calls_;
+  const Record& record_ = calls_.record();
+  const std::vector<FlinkEvent>& events_;
+  const std::vector<FlinkCauses::Expiry>& expired_;
+  const FlinkEvent* restore_;
+  const FlinkEvent* completed_ = nullptr;  // the last checkpoint or savepoint before it
+  Story story_;
+};
+
+/// Those after which the job ran. A restore from a savepoint first finds no checkpoint, and others lack a TaskManager.
+std::vector<const FlinkEvent*> effective_restores(const std::vector<FlinkEvent>& events) {
+  std::vector<const FlinkEvent*> restores;
+  const FlinkEvent* latest = nullptr;
+  for (const FlinkEvent& each : events) {
+    if (each.name == "job.deploying" && each.at >= Time{}) latest = &each;
+    if (each.name == "task.restoring" && latest != nullptr) restores.push_back(std::exchange(latest, nullptr));
+  }
+  return restores;
+}
+
+/// Flink repeats commits after a restore, so a refusal matters only if no attempt has succeeded.
+std::vector<FlinkCauses::Expiry> expired_transactions(const Calls& calls) {
+  std::vector<FlinkCauses::Expiry> expired;
+  for (const Call* refused : calls.of("EndTxn")) {
+    if (!commits_transaction(refused) || refused->reply == nullptr || refused->accepted()) continue;
+    const auto is_own = [&](const Call& call) { return call.request->transaction == refused->request->transaction; };
+    const Call* const begun =
+        calls.last("InitProducerId", [&](const Call& call) { return is_own(call) && call.sent() < refused->sent(); });
+    if (begun == nullptr) continue;
+    const auto follows = [&](const Call& call) {
+      return is_own(call) && call.sent() > begun->sent() && call.accepted();
+    };
+    FlinkCauses::Expiry expiry{calls.first("Produce", follows), refused,
+                               begun->request->milliseconds("TransactionTimeoutMs")};
+    if (expiry.write == nullptr || calls.first("EndTxn", follows) != nullptr ||
+        refused->sent() < expiry.write->sent() + expiry.timeout ||
+        std::ranges::count(expired, expiry.write, &FlinkCauses::Expiry::write) != 0)
+      continue;
+    for (const Batch& batch : calls.batches())
+      if (same_producer(*batch.call, *expiry.write) && batch.accepted())
+        expiry.records[batch.partition.topic] += batch.sent->records;
+    expired.push_back(std::move(expiry));
+  }
+  return expired;
+}
+
+/// The first checkpoint that was triggered after `at` and then completed; null if there is none.
+const FlinkEvent* checkpoint_after(const std::vector<FlinkEvent>& events, Time at) {
+  std::set<int64_t> triggered;
+  for (const FlinkEvent& each : events) {
+    if (each.at >= at && each.name.ends_with("point.triggered")) triggered.insert(each.number);
+    if (each.name.ends_with("point.completed") && triggered.contains(each.number)) return &each;
+  }
+  return nullptr;
+}
+
+}  // namespace
+
+FlinkCauses::FlinkCauses(const Calls& calls) : calls_(calls), facts_{flink_events(calls.record())} {
+  if (facts_.events.empty()) return;
+  facts_.expired = expired_transactions(calls);
+  restores_ = effective_restores(facts_.events);
+}
+
+Explanation FlinkCauses::of_damage(const Trail& trail) const {
+  const bool traced = !trail.result().inputs.empty();
+  if (Explanation found = swallowed_send(trail)) return with_connectors(*found);
+  // A record is lost by the first restore that passes it, and a value is changed by the last one before it.
+  std::vector<const FlinkEvent*> suspects = restores_;
+  if (!trail.is(DamagedResult::Kind::kLost)) std::ranges::reverse(suspects);
+  for (const FlinkEvent* restore : suspects)
+    if (Explanation found = FlinkCause(calls_, facts_, restore, traced ? partition_of(trail.input()) : TopicPartition())
+                                .of_damage(trail))
+      return found;
+  if (!traced) return std::nullopt;
+  if (Explanation found = explain_late_transaction_end(trail)) return with_connectors(*found);
+  const Explanation copied = explain_duplicate(trail);
+  return copied && copied->pattern == kPlainRetry.name ? Explanation(with_connectors(*copied)) : std::nullopt;
+}
+
+/// Every attempt has failed, and the job has gone on: it did not restart before a later checkpoint covered the record.
+Explanation FlinkCauses::swallowed_send(const Trail& trail) const {
+  const std::vector<const Batch*>& attempts = trail.batches();
+  if (!trail.is(DamagedResult::Kind::kLost) || attempts.empty() || attempts.back()->accepted()) return std::nullopt;
+  const Batch& last = *attempts.back();
+  const FlinkEvent* const covering = checkpoint_after(facts_.events, last.call->sent());
+  if (covering == nullptr || first_named(facts_.events, "job.deploying", {last.call->sent(), covering->at}) != nullptr)
+    return std::nullopt;
+  const bool unacknowledged = last.call->request->field("Acks") == "0";
+  const auto retries =
+      std::ranges::count_if(attempts, [&](const Batch* each) { return each->call->by == last.call->by; }) - 1;
+  const bool fetched = trail.names_input();
+  Story story(calls_, fetched ? partition_of(trail.input()) : TopicPartition());
+  story.about(last.call->by.node)
+      .at(fault_moment(calls_.record(), last.call->sent()))
+      .show(fetched ? calls_.delivery_to(last.call->by, trail.input(), last.call->sent()) : nullptr)
+      .show(attempts.front())
+      .show(&last)
+      .note(covering->at, covering->node, "completes " + snapshot_name(*covering), true)
+      .say(fmt::format("The sink in {} sent the {} in a Produce that {}.", calls_.name(last.call->by.node),
+                       trail.name(), failure_text(last)));
+  if (unacknowledged)
+    story.say("With acks=0 there is no reply, so the sink noticed nothing.");
+  else
+    story.say(fmt::format("Its producer gave up after {} {}, but the job did not fail.", retries,
+                          retries == 1 ? "retry" : "retries"));
+  return story
+      .say(fmt::format("Flink completed {} at {}, so no restore reads that record again.", snapshot_name(*covering),
+                       for_people(covering->at - Time{})))
+      .as(unacknowledged ? kNoAcks : kSwallowedSend);
+}
+
+scenarios::FailureCause FlinkCauses::with_connectors(scenarios::FailureCause cause) const {
+  std::vector<std::string> versions;
+  for (const scenarios::ClientFact& fact : calls_.record().header.flink_facts)
+    versions.push_back(fact.name + " " + fact.value);
+  if (!versions.empty()) cause.cure += fmt::format(" This job has {}.", fmt::join(versions, " and "));
+  return cause;
+}
+
+scenarios::FailureCause FlinkCauses::of_stall(const Obstacle& obstacle) const {
+  if (Explanation found = FlinkCause(calls_, facts_, first_restore(), {}).of_stall()) return *found;
+  if (Explanation found = explain_crash_loop(calls_)) return *found;
+  return unknown(fmt::format("At the end, {}.", obstacle.text));
+}
+
+scenarios::FailureCause FlinkCauses::unknown(const std::string& text) const {
+  FlinkCause cause(calls_, facts_, first_restore(), {});
+  if (const std::string late = late_records_text(facts_.events); !late.empty())
+    cause.story().say("Flink dropped " + late + ".");
+  return cause.story().say(text).say("This fits none of the patterns that Wavetank knows.").as(kUnknownCause);
+}
+
+}  // namespace wavetank::real

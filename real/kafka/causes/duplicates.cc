@@ -1,0 +1,169 @@
+// Why the result of an input record was written to a topic twice.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "real/cause/known_patterns.h"
+#include "real/kafka/causes/patterns.h"
+
+namespace wavetank::real {
+namespace {
+
+class DuplicateReview {
+ public:
+  /// The trail must have the batches of two copies.
+  explicit DuplicateReview(const Trail& trail)
+      : calls_(trail.calls()),
+        input_(trail.input()),
+        partition_(partition_of(input_)),
+        batches_{trail.batches()[0], trail.batches()[1]},
+        writers_{batches_[0]->call, batches_[1]->call},
+        story_(calls_, partition_) {}
+
+  Explanation explain() {
+    // A zombie's copy may be the later one, so the order is that of the fetches.
+    std::array<const Call*, 2> fetches{delivery_for(*writers_[0]), delivery_for(*writers_[1])};
+    if (fetches[0] == nullptr || fetches[1] == nullptr) return std::nullopt;
+    if (fetches[0] == fetches[1]) return plain_retry(fetches[0]);
+    if (fetches[1]->done() < fetches[0]->done()) {
+      std::swap(fetches[0], fetches[1]);
+      std::swap(writers_[0], writers_[1]);
+    }
+    fetches_ = fetches;
+    if (Explanation found = replay()) return found;
+    if (Explanation found = late_zombie(1)) return found;
+    return late_zombie(0);
+  }
+
+ private:
+  const std::string& name_of_writer(size_t which) const { return calls_.name(writers_[which]->by.node); }
+
+  const Call* delivery_for(const Call& writer) const { return calls_.delivery_to(writer.by, input_, writer.sent()); }
+
+  Explanation plain_retry(const Call* fetch) {
+    const Batch& first = *batches_[0];
+    if (writers_[0] == writers_[1] || !may_have_failed(*first.call)) return std::nullopt;
+    if (first.answer != nullptr && first.answer->error == 0 && first.call->reply->any_error() != 0) return std::nullopt;
+    return story_.show(fetch)
+        .show(&first)
+        .show(batches_[1], true)
+        .say(fmt::format("{0} fetched {1}. The Produce with its result {2}, although the broker wrote it. {0} "
+                         "sent it again {3}, and the broker wrote it again.",
+                         name_of_writer(1), place_text(input_), failure_text(first),
+                         writers_[1]->request->producer_id < 0 ? "without a producer id" : "as a new write"))
+        .as(kPlainRetry);
+  }
+
+  /// The EndTxn that has committed a write, and the request that has added the input's offset to it; each may be null.
+  std::pair<const Call*, const Call*> commit_of(const Call& write) const {
+    const Call* const end = calls_.transaction_end(write);
+    if (!commits_transaction(end)) return {};
+    return {end, calls_.commit_beyond(input_, [&](const Call& call) {
+              return call.api() == "TxnOffsetCommit" && same_producer(call, write) &&
+                     calls_.transaction_end(call) == end;
+            })};
+  }
+
+  void show_pause(Incarnation process, Time from) {
+    const ProcessEvent* const pause = calls_.event_of(process, ProcessEvent::Kind::kPaused, from);
+    if (pause != nullptr) story_.show(pause).show(calls_.event_of(process, ProcessEvent::Kind::kResumed, pause->at));
+  }
+
+  /// Of the process that wrote the first copy; null if it was still running at the second fetch.
+  const ProcessEvent* end_before_replay() const {
+    const ProcessEvent* const end = writers_[0]->by != fetches_[1]->by ? calls_.end_of(writers_[0]->by) : nullptr;
+    return end != nullptr && end->at < fetches_[1]->done() ? end : nullptr;
+  }
+
+  Explanation replay() {
+    const Call& write = *writers_[0];
+    const auto [end, offsets] = commit_of(write);
+    const Call* const asked = calls_.last("OffsetFetch", [&](const Call& call) {
+      return call.by == fetches_[1]->by && call.done() <= fetches_[1]->done() && call.sent() > fetches_[0]->done() &&
+             entry_for(call.reply, partition_) != nullptr;
+    });
+    const bool only_repeated = write.request->transaction.empty() && end_before_replay() == nullptr;
+    story_.show(fetches_[0]).show(batches_[0]).show(fetches_[1]).show(batches_[1], only_repeated);
+    show_pause(write.by, fetches_[0]->done());
+    if (write.request->transaction.empty() || (end != nullptr && offsets == nullptr)) return without_offset(end, asked);
+    if (end == nullptr || asked == nullptr || asked->done() > end->done()) return std::nullopt;
+    if (offsets->done() > asked->done()) return zombie(0, *offsets, end, asked);
+    if (asked->request->field("RequireStable") == "1") return std::nullopt;
+    return story_.show(offsets)
+        .show(asked, true)
+        .show(end)
+        .say(fmt::format("{} had added offset {} of {} to its transaction, but had not ended it when it lost the "
+                         "partition.",
+                         name_of_writer(0), entry_for(offsets->request, partition_)->offset,
+                         partition_name(partition_)))
+        .say(fmt::format(
+            "{} asked for the committed offset without waiting for open transactions, got an older one, and "
+            "processed offset {} again. Both transactions were committed.",
+            name_of_writer(1), input_.offset))
+        .as(kUnstableOffsets);
+  }
+
+  /// Both may also fetch the record long after the new owner has taken over, in either order.
+  Explanation late_zombie(size_t which) {
+    const Call& write = *writers_[which];
+    const std::pair<const Call*, const Call*> commit = commit_of(write);
+    if (commit.second == nullptr) return std::nullopt;
+    const Call* const assigned = calls_.last("SyncGroup", [&](const Call& call) {
+      return call.acknowledged() && call.done() <= commit.second->sent() && call.reply->assignment &&
+             std::ranges::any_of(*call.reply->assignment, [&](const PartitionEntry& each) {
+               return TopicPartition{each.topic, each.partition} == partition_;
+             });
+    });
+    if (assigned == nullptr || assigned->by == write.by) return std::nullopt;
+    show_pause(write.by, Time{});
+    return zombie(which, *commit.second, commit.first, nullptr);
+  }
+
+  Explanation zombie(size_t which, const Call& offsets, const Call* end, const Call* asked) {
+    if (offsets.request->epoch >= 0) return std::nullopt;
+    const Call* const with_generation = calls_.first(
+        "TxnOffsetCommit", [&](const Call& call) { return call.by == offsets.by && call.request->epoch >= 0; });
+    return story_.about(offsets.by.node)
+        .show(asked)
+        .show(&offsets, true)
+        .show(end)
+        .say(fmt::format(
+            "{0} had lost {1} to {2}, and both processed offset {3}. {0} still committed its transaction: "
+            "its TxnOffsetCommit named no generation and no member, so the coordinator could not refuse it.",
+            name_of_writer(which), partition_name(partition_), name_of_writer(1 - which), input_.offset))
+        .as(with_generation != nullptr ? kForgetfulZombie : kUnfencedZombie);
+  }
+
+  Explanation without_offset(const Call* end, const Call* asked) {
+    const Call& write = *writers_[0];
+    const bool transactional = !write.request->transaction.empty();
+    if (transactional) story_.show(end, true);
+    return story_.show(end_before_replay(), !transactional)
+        .show(asked)
+        .say(fmt::format("{} wrote the result of {} {}.", name_of_writer(0), place_text(input_),
+                         transactional ? "in a transaction, and committed that without the record's offset"
+                                       : "outside any transaction, so it was visible before its offset was committed"))
+        .say(fmt::format("{} fetched the record again, and wrote the result a second time.", name_of_writer(1)))
+        .as(kOffsetOutsideTransaction);
+  }
+
+  const Calls& calls_;
+  const InputEntry& input_;
+  TopicPartition partition_;
+  std::array<const Batch*, 2> batches_;
+  std::array<const Call*, 2> writers_;
+  std::array<const Call*, 2> fetches_{};  // that led to the writes
+  Story story_;
+};
+
+}  // namespace
+
+Explanation explain_duplicate(const Trail& trail) {
+  if (!trail.is(DamagedResult::Kind::kDuplicated) || !trail.owns_inputs() || trail.batches().size() < 2)
+    return std::nullopt;
+  return DuplicateReview(trail).explain();
+}
+
+}  // namespace wavetank::real

@@ -1,0 +1,197 @@
+// Why an application did not catch up after its faults had ended.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+
+#include "real/cause/known_patterns.h"
+#include "real/kafka/causes/patterns.h"
+
+namespace wavetank::real {
+namespace {
+
+/// A request counts as missing only if the client has had this long to send it.
+constexpr Duration kShortestSilence = 20_s;
+/// A consumer that works sends a fetch or a heartbeat at least this often.
+constexpr Duration kLongestIdleness = 5_s;
+
+class StallReview {
+ public:
+  StallReview(const Calls& calls, const Obstacle& obstacle)
+      : calls_(calls), record_(calls.record()), obstacle_(obstacle), story_(calls, {}) {}
+
+  Explanation explain() {
+    for (const Call& call : calls_.all())
+      if (calls_.record().header.nodes[call.by.node].is_program()) latest_[call.by.node] = call.by;
+    for (const auto& [node, process] : latest_) {
+      if ((obstacle_.node != kNoNode && node != obstacle_.node) || calls_.end_of(process) != nullptr) continue;
+      if (Explanation found = dead_coordinator(process)) return found;
+      if (Explanation found = no_reconnect(process)) return found;
+      if (Explanation found = unfinished_rebalance(process)) return found;
+      if (Explanation found = interrupted_restore(process)) return found;
+      if (Explanation found = no_retry(process)) return found;
+      if (Explanation found = unsent_offsets(process)) return found;
+    }
+    return std::nullopt;
+  }
+
+ private:
+  std::string outcome() const { return fmt::format("At the end, {}.", obstacle_.text); }
+  std::string silence_since(Time at) const { return for_people(record_.ending.ended - at); }
+  bool is_long_ago(Time at) const { return at + kShortestSilence < record_.ending.ended; }
+  bool follows(const Call& earlier, std::string_view api) const {
+    return calls_.first(api, [&](const Call& call) { return call.by == earlier.by && call.sent() > earlier.sent(); }) !=
+           nullptr;
+  }
+
+  Explanation dead_coordinator(Incarnation process) {
+    for (const char* api : {"EndTxn", "AddPartitionsToTxn", "AddOffsetsToTxn", "OffsetCommit", "Heartbeat"}) {
+      const Call* const last = calls_.last(api, [&](const Call& call) { return call.by == process; });
+      if (last == nullptr || std::ranges::count(record_.ending.survey.absent, last->request->server) == 0) continue;
+      const auto death = std::find_if(record_.events.rbegin(), record_.events.rend(), [&](const ProcessEvent& event) {
+        return event.node == last->request->server && event.kind == ProcessEvent::Kind::kEnded;
+      });
+      const std::string kind = last->request->transaction.empty() ? "0" : "1";
+      if (death == record_.events.rend() || calls_.first("FindCoordinator", [&](const Call& call) {
+            return call.by == process && call.sent() > death->at &&
+                   (call.request->field("KeyType") == "1") == (kind == "1");
+          }) != nullptr)
+        continue;
+      const std::string& worker = calls_.name(process.node);
+      return story_.show(last)
+          .show(&*death)
+          .note(record_.ending.ended, process.node, "has sent no FindCoordinator", true)
+          .say(
+              fmt::format("{} coordinated the {} of {} and was killed. In the {} that followed, {} never asked another "
+                          "broker for the new coordinator.",
+                          calls_.name(death->node), kind == "1" ? "transactions" : "group", worker,
+                          silence_since(death->at), worker))
+          .say(outcome())
+          .as(kDeadCoordinator);
+    }
+    return std::nullopt;
+  }
+
+  /// The consumer was at work until its broker went down, and has sent nothing since that came back.
+  Explanation no_reconnect(Incarnation process) {
+    using enum ProcessEvent::Kind;
+    const Call* last = nullptr;
+    for (const char* api : {"Fetch", "Heartbeat", "ConsumerGroupHeartbeat", "JoinGroup", "OffsetCommit"})
+      if (const std::span<const Call* const> own = calls_.sent_by(process, api);
+          !own.empty() && (last == nullptr || own.back()->sent() > last->sent()))
+        last = own.back();
+    if (last == nullptr) return std::nullopt;
+    const ProcessEvent* down = nullptr;
+    const ProcessEvent* back = nullptr;
+    for (const ProcessEvent& event : record_.events) {
+      if (event.node != last->request->server || event.at < last->sent() || back != nullptr) continue;
+      if (down == nullptr && (event.kind == kEnded || event.kind == kExited)) down = &event;
+      if (down != nullptr && event.kind == kStarted) back = &event;
+    }
+    if (back == nullptr || down->at > last->sent() + kLongestIdleness || !is_long_ago(back->at)) return std::nullopt;
+    const std::string& worker = calls_.name(process.node);
+    return story_.show(last)
+        .show(down)
+        .show(back)
+        .note(record_.ending.ended, process.node, "has not consumed again", true)
+        .say(fmt::format("{0} was down for {1}, and refused the connections of {2}. In the {3} after its restart, {2} "
+                         "neither fetched nor rejoined its group, and kept running.",
+                         calls_.name(down->node), for_people(back->at - down->at), worker, silence_since(back->at)))
+        .say(outcome())
+        .as(kNoReconnect);
+  }
+
+  Explanation unfinished_rebalance(Incarnation process) {
+    const Call* const join = calls_.last("JoinGroup", [&](const Call& call) { return call.by == process; });
+    if (join == nullptr || !join->acknowledged() || !is_long_ago(join->done()) || follows(*join, "SyncGroup"))
+      return std::nullopt;
+    return story_.show(join)
+        .note(record_.ending.ended, process.node, "has sent no SyncGroup", true)
+        .say(
+            fmt::format("The last JoinGroup of {0} succeeded. In the {1} that followed, {0} did not send the SyncGroup "
+                        "that completes a rebalance, and kept running.",
+                        calls_.name(process.node), silence_since(join->done())))
+        .say(outcome())
+        .as(kUnfinishedRebalance);
+  }
+
+  static const PartitionEntry* restored_in(const Exchange& fetch) {
+    const auto found = std::ranges::find_if(fetch.partitions,
+                                            [](const PartitionEntry& entry) { return names_changelog(entry.topic); });
+    return found == fetch.partitions.end() ? nullptr : &*found;
+  }
+
+  Explanation interrupted_restore(Incarnation process) {
+    const Call* const rebalance = calls_.last("JoinGroup", [&](const Call& call) { return call.by == process; });
+    const Call* const restore = rebalance == nullptr ? nullptr : calls_.last("Fetch", [&](const Call& call) {
+      return call.by == process && call.sent() < rebalance->sent() && restored_in(*call.request) != nullptr;
+    });
+    // A commit shows that the restore had ended.
+    const auto commits = [&](const Call& call) { return call.by == process && call.sent() > restore->sent(); };
+    if (restore == nullptr || calls_.first("TxnOffsetCommit", commits) != nullptr ||
+        calls_.first("OffsetCommit", commits) != nullptr)
+      return std::nullopt;
+    const PartitionEntry& entry = *restored_in(*restore->request);
+    const std::string& worker = calls_.name(process.node);
+    return Story(calls_, {entry.topic, entry.partition})
+        .note(restore->sent(), process.node, "restores " + partition_name({entry.topic, entry.partition}))
+        .show(restore)
+        .show(rebalance, true)
+        .show(calls_.last("SyncGroup", [&](const Call& call) { return call.by == process; }))
+        .note(record_.ending.ended, process.node, "has committed nothing since")
+        .say(
+            fmt::format("{0} was restoring its state from {1} when the group rebalanced. In the {2} that followed, {0} "
+                        "stayed in the group but committed nothing.",
+                        worker, partition_name({entry.topic, entry.partition}), silence_since(rebalance->sent())))
+        .say(outcome())
+        .as(kInterruptedRestore);
+  }
+
+  Explanation no_retry(Incarnation process) {
+    const Call* failed = nullptr;
+    for (const char* api : {"Produce", "EndTxn", "TxnOffsetCommit", "AddOffsetsToTxn", "AddPartitionsToTxn", "Fetch",
+                            "InitProducerId", "OffsetFetch", "ListOffsets", "JoinGroup", "SyncGroup", "OffsetCommit"})
+      if (const Call* const last = calls_.last(api, [&](const Call& call) { return call.by == process; });
+          last != nullptr && !last->acknowledged() && last->request->field("Acks") != "0" &&
+          is_long_ago(last->sent()) && (failed == nullptr || last->sent() < failed->sent()))
+        failed = last;
+    if (failed == nullptr) return std::nullopt;
+    const std::string& worker = calls_.name(process.node);
+    return story_.show(failed, true)
+        .note(record_.ending.ended, process.node, fmt::format("has sent no further {}", failed->api()))
+        .say(fmt::format("The last {0} of {1} {2}. In the {3} that followed, {1} sent no other, and kept running.",
+                         failed->api(), worker, failure_text(*failed), silence_since(failed->sent())))
+        .say(outcome())
+        .as(kNoRetry);
+  }
+
+  Explanation unsent_offsets(Incarnation process) {
+    const Call* const added = calls_.last("AddOffsetsToTxn", [&](const Call& call) { return call.by == process; });
+    if (added == nullptr || !added->acknowledged() || !is_long_ago(added->sent())) return std::nullopt;
+    if (follows(*added, "TxnOffsetCommit") || follows(*added, "EndTxn")) return std::nullopt;
+    // A client that still looks for its coordinator is not idle.
+    const Call* const lookup = calls_.last("FindCoordinator", [&](const Call& call) { return call.by == process; });
+    if (lookup != nullptr && (!lookup->acknowledged() || !is_long_ago(lookup->sent()))) return std::nullopt;
+    return story_.show(added)
+        .note(record_.ending.ended, process.node, "has sent no TxnOffsetCommit", true)
+        .say(fmt::format("The last AddOffsetsToTxn of {0} succeeded. In the {1} that followed, {0} neither sent the "
+                         "offsets nor ended the transaction, and kept running.",
+                         calls_.name(process.node), silence_since(added->sent())))
+        .say(outcome())
+        .as(kUnsentOffsets);
+  }
+
+  const Calls& calls_;
+  const Record& record_;
+  const Obstacle& obstacle_;
+  std::map<NodeId, Incarnation> latest_;
+  Story story_;
+};
+
+}  // namespace
+
+Explanation explain_stall(const Calls& calls, const Obstacle& obstacle) {
+  return StallReview(calls, obstacle).explain();
+}
+
+}  // namespace wavetank::real
