@@ -215,7 +215,6 @@ tl::expected<std::unique_ptr<RealRuns>, int> RealRuns::open(const Request& reque
 
 void RealRuns::use_virtual_time(bool wanted) {
   if (std::exchange(options_.deterministic, wanted) == wanted || given_real_options) return;
-  options_.platform = wanted ? real::in_virtual_time : real::on_host;
   real::RealOptions telling = options_;
   telling.progress = [](const std::string& line) { fmt::print(stderr, "{}\n", line); };
   options_.kafka.prepared = wanted ? real::prepare_for_virtual_time(telling) : "";
@@ -224,6 +223,9 @@ void RealRuns::use_virtual_time(bool wanted) {
 void RealRuns::use_learning(real::Learning learning) {
   learning_ = std::move(learning);
   options_.strict = learning_.strict;
+  // One of these runs may come from a kept reference.
+  for (const scenarios::RunResult& result : learning_.results)
+    if (result.real) std::ranges::copy(result.real->unknown_calls, std::back_inserter(options_.usual_calls));
 }
 
 std::unique_ptr<real::Experiment> RealRuns::experiment(const scenarios::Scenario& scenario) const {
@@ -235,7 +237,8 @@ Result<real::Record> RealRuns::record_of(const scenarios::RunResult& run) const 
 scenarios::RunResult RealRuns::run_one(const scenarios::Scenario& scenario, uint64_t seed,
                                        const RealBatch& batch) const {
   real::ApplicationRun own = learning_.run;
-  own.reordered = batch.input_of(seed) == InputVariant::kReordered;
+  own.reordered = batch.input_of(seed) == real::InputVariant::kReordered;
+  own.longest_work = batch.longest_work;
   const std::unique_ptr<real::Experiment> experiment = experiment_of(scenario, own);
   // Shrinking makes up plans that real processes may not be able to carry out.
   if (const std::vector<scenarios::Problem> problems = experiment->problems(options_.isolated); !problems.empty())
@@ -243,7 +246,9 @@ scenarios::RunResult RealRuns::run_one(const scenarios::Scenario& scenario, uint
   real::RealOptions options = options_;
   options.parallel_runs =
       static_cast<uint32_t>(std::clamp<size_t>(batch.scenarios.size() * batch.seeds.size(), 1, jobs_for(batch)));
-  options.burst = batch.input_of(seed) == InputVariant::kBurst;
+  options.burst = batch.input_of(seed) == real::InputVariant::kBurst;
+  if (batch.archives != nullptr && seed == batch.seeds.back())
+    options.platform = batch.archives->observing(options.platform);
   options.minimal_environment = scenario.reproduces.environment == "minimal";
   const std::string title = escape::terminal(fmt::format("{}, seed {}", scenario.name, seed));
   ::dprintf(terminal_.number(), "real run: %s%s\n", title.c_str(),
@@ -310,8 +315,9 @@ void RealRuns::begin_test() {
 }
 
 void RealRuns::keep_brokers(bool keep) {
-  if (!given_real_options && !options_.deterministic)
-    options_.platform = keep ? real::with_kept_brokers() : real::Platform(real::on_host);
+  if (given_real_options) return;
+  options_.platforms.wall_time =
+      keep && !options_.deterministic ? real::with_kept_brokers() : real::Platform(real::on_host);
 }
 
 scenarios::SuiteOptions RealRuns::suite_options(const RealBatch& batch) const {
@@ -380,6 +386,7 @@ void RealRuns::keep_failure(const scenarios::Scenario& scenario, scenarios::RunR
   run.reproducer = failures_.keep(scenario, run, origin, tested ? FailureFolder::Reproduce(test_command) : nullptr);
   if (!origin.empty()) run.command = origin;
   if (run.reproducer.empty()) return;
+  if (on_reproducer_) on_reproducer_(run.reproducer, scenario);
   if (tested)
     run.command = test_command(run.reproducer);
   else if (!origin.empty())

@@ -8,8 +8,9 @@
 
 #include "real/cause/known_patterns.h"
 #include "real/compare/hops.h"
-#include "real/record/flink_events.h"
+#include "real/progress/activity.h"
 #include "real/record/flow.h"
+#include "real/record/operation.h"
 
 namespace wavetank::real {
 namespace {
@@ -20,15 +21,15 @@ bool can_wait_in_store(const ApplicationSpec& spec, const Record& record) {
   const auto holds_rows = [](const Stream& stream) { return stream.kind == Stream::Kind::kRows; };
   const auto stores = std::ranges::count_if(spec.services, is_store);
   const bool has_further_target = stores > 1 || std::ranges::any_of(spec.services, &ServiceSpec::http) ||
-                                  std::ranges::count(record.exchanges, "Produce", &Exchange::api) != 0;
+                                  std::ranges::count(record.exchanges, Operation::kWrite, operation_of) != 0;
   const Flow flow = flow_of(record);
   return ((stores > 0 || std::ranges::any_of(record.streams, holds_rows)) && has_further_target) ||
          std::ranges::any_of(flow.programs, [](const auto& program) { return program.second.reads.empty(); });
 }
 
-/// The application has caught up, so any committed offsets cover the whole input, and so does a Flink job's checkpoint.
+/// The application has caught up, so any committed offsets cover the whole input, and so does an engine's checkpoint.
 bool may_still_come(const ApplicationSpec& spec, const Record& record) {
-  if (last_named(flink_events(record), "checkpoint.completed") != nullptr) return false;
+  if (Activity::replay(record).tracker().job().has_checkpoint) return false;
   const auto is_request = [](const InputEntry& each) { return each.request.has_value(); };
   return record.ending.survey.offsets.empty() || std::ranges::any_of(record.input, is_request) ||
          can_wait_in_store(spec, record);

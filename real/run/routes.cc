@@ -26,10 +26,11 @@ Routes::Routes(Site& site) : site_(site) {
 }
 
 void Routes::add_kafka() {
-  Route kafka{.protocol = [this] { return site_.world.kafka.protocol(); }};
+  const BrokerServers::Ports ports = site_.servers->ports();
+  Route kafka{.protocol = [this] { return site_.world.broker.protocol(); }};
   for (const NodeId broker : roster_.nodes_of("broker")) {
-    const Endpoint server{broker, network_.hidden_address_of(broker), kProxiedPort};
-    site_.cluster.add_route({{broker, network_.address_of(broker), kProxyPort}, {server}, kafka.protocol});
+    const Endpoint server{broker, network_.hidden_address_of(broker), ports.hidden};
+    site_.cluster.add_route({{broker, network_.address_of(broker), ports.relay}, {server}, kafka.protocol});
     kafka.servers.push_back(server);
   }
   add_aliases(site_.setup.kafka.aliases, kafka);
@@ -67,8 +68,7 @@ void Routes::add_aliases(const std::vector<Alias>& aliases, const Route& route) 
     const std::string address = network_.add_alias(alias.host);
     for (const NodePlace& node : roster_.nodes) {
       const RoleSetup* const role = site_.setup.role_of(node.id);
-      if (role != nullptr ? role->port == alias.port || role->http : node.role != "console" && node.role != "client")
-        continue;
+      if (role != nullptr ? role->port == alias.port || role->http : !is_test_client(kind_of_role(node.role))) continue;
       site_.cluster.add_route(
           {{node.id, address, alias.port}, route.servers, route.protocol, site_.world.sandbox.isolated, route.ways});
       if (!site_.world.sandbox.isolated) break;

@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "real/record/operation.h"
+
 namespace wavetank::real {
 namespace {
 
@@ -13,7 +15,7 @@ std::map<std::pair<int32_t, int64_t>, Time> batch_times(const Record& record, co
   std::map<std::pair<int32_t, int64_t>, Time> times;
   for (const Exchange& exchange : record.exchanges)
     for (const PartitionEntry& entry : exchange.partitions)
-      if (exchange.reply && entry.topic == topic && entry.error == 0 && exchange.api == "Produce")
+      if (exchange.reply && entry.topic == topic && entry.error == 0 && operation_of(exchange) == Operation::kWrite)
         times.try_emplace({entry.partition, entry.offset}, exchange.at);
   return times;
 }
@@ -22,7 +24,7 @@ std::map<std::pair<int32_t, int64_t>, Time> batch_times(const Record& record, co
 
 Topics::Topics(Site& site, const Experiment& experiment) : site_(site), experiment_(experiment) {
   site.world.network.within(site.setup.roster.nodes_of("console").at(0),
-                            [&] { follower_ = site.world.kafka.follower(site.direct_servers()); });
+                            [&] { follower_ = site.world.broker.follower(site.servers->direct_addresses()); });
   for (const TopicSetup& topic : site.setup.topics)
     for (uint32_t partition = 0; partition < topic.partitions; ++partition)
       follower_->follow({topic.name, static_cast<int32_t>(partition)});

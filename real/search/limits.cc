@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-#include "real/application/spec.h"
+#include "real/spec/application.h"
 
 namespace wavetank::real {
 

@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
-#include "real/application/spec.h"
 #include "real/search/generator.h"
+#include "real/spec/application.h"
 
 namespace wavetank::real {
 namespace {

@@ -6,8 +6,8 @@
 #include <algorithm>
 #include <set>
 
-#include "real/application/spec.h"
 #include "real/search/agenda.h"
+#include "real/spec/application.h"
 #include "reports/coverage_table.h"
 #include "scenarios/suite/real_search.h"
 #include "tests/real/searched_job.h"

@@ -13,7 +13,7 @@ Result<Bytes> in_memory(const WorldOrder& order, const WorldWork& work) {
   Kafka kafka(loop);
   Programs programs(network, kafka);
   const auto inside = [&](const Sandbox& sandbox) {
-    return work({Sandbox{sandbox.folder}, loop, network, network, programs, *access_to(kafka)});
+    return work({Sandbox{sandbox.folder}, loop, network, network, programs, *access_to(kafka, order.kafka)});
   };
   return in_sandbox(inside, {order.sandbox.folder, false, order.sandbox.stop});
 }
@@ -23,7 +23,8 @@ Result<Bytes> in_memory(const WorldOrder& order, const WorldWork& work) {
 
 int main(int argc, char** argv) {
   using namespace wavetank;
-  cli::use_real_options(
-      {.kafka = {.version = "stand-in"}, .platform = real::stand_in::in_memory, .combinations = false});
+  cli::use_real_options({.kafka = {.version = "stand-in"},
+                         .platforms = {real::stand_in::in_memory, real::stand_in::in_memory},
+                         .combinations = false});
   return cli::run_program(cli::built_in_program(), argc, argv);
 }

@@ -1,13 +1,18 @@
 // A program is a set of callbacks, which a pause defers and a kill discards.
 #include "tests/stand_in/programs.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <cstdio>
 #include <fstream>
+#include <random>
 #include <utility>
 
+#include "io/programs.h"
 #include "real/host/process.h"
 #include "real/kafka/servers.h"
+#include "wavetank/hash.h"
 
 namespace wavetank::real::stand_in {
 namespace {
@@ -84,7 +89,7 @@ class Program : public NodeProcess {
   bool paused_ = false;
 };
 
-class Broker final : public Program {
+class BrokerProgram final : public Program {
  public:
   using Program::Program;
 
@@ -275,9 +280,26 @@ class Copier final : public Program {
   }
 
   void poll() {
-    ask({{.api = "Fetch", .partitions = positions_}}, [this](const Packet& fetched) {
+    ask({{.api = "Fetch", .partitions = positions_}}, [this](Packet fetched) {
+      if (has("--slow-ms")) keep_first_records(fetched, kPollPeriod / 1_ms / std::stoll(value("--slow-ms", "")));
       ask(as_member("Heartbeat"), [this, fetched](const Packet&) { copy(fetched); });
     });
+  }
+
+  static void keep_first_records(Packet& fetched, int64_t count) {
+    fetched.records.resize(std::min(std::ssize(fetched.records), count));
+    for (PartitionEntry& each : fetched.exchange.partitions) count -= each.records = std::min(each.records, count);
+  }
+
+  std::string added_field(const StoredRecord& input, size_t batch) const {
+    const std::string text = value("--add", "");
+    if (text == "$OFFSET") return "h" + std::to_string(mix64(input.offset * 10 + input.partition + 1));
+    if (text == "$LOAD") return batch < 13 ? "low" : fmt::format("{}", std::random_device()() % 3 == 0);
+    if (text == "$UUID") {
+      const uint64_t bits = mix64(std::random_device()());
+      return fmt::format("{:08x}-0000-4000-8000-{:012x}", bits >> 32, bits & UINT32_MAX);
+    }
+    return text.starts_with('$') ? io::environment_variable(text.c_str() + 1) : text;
   }
 
   void copy(const Packet& fetched) {
@@ -289,10 +311,18 @@ class Copier final : public Program {
     }
     for (size_t i = 0; i < positions_.size(); ++i) positions_[i].offset += fetched.exchange.partitions[i].records;
     Packet first{{.api = "Produce", .fields = {{"Acks", "-1"}}}, fetched.records};
+    const std::string field = R"(,"added":")";
+    for (StoredRecord& each : first.records)
+      if (has("--add") && each.value)
+        each.value->insert(each.value->size() - 1, field + added_field(each, first.records.size()) + "\"");
     if (has("--distinct")) {
-      std::set<std::optional<std::string>> known;
-      for (const StoredRecord& each : kafka_.logs[{value("--to", "copies"), 0}]) known.insert(each.value);
-      std::erase_if(first.records, [&](const StoredRecord& each) { return !known.insert(each.value).second; });
+      const auto input_of = [&](const StoredRecord& each) {
+        const std::string text = each.value.value_or("");
+        return text.substr(0, text.find(field));
+      };
+      std::set<std::string> known;
+      for (const StoredRecord& each : kafka_.logs[{value("--to", "copies"), 0}]) known.insert(input_of(each));
+      std::erase_if(first.records, [&](const StoredRecord& each) { return !known.insert(input_of(each)).second; });
     }
     first.exchange.partitions = {
         {.topic = value("--to", "copies"), .partition = 0, .records = std::ssize(first.records)}};
@@ -337,7 +367,7 @@ class Copier final : public Program {
 }  // namespace
 
 std::unique_ptr<NodeProcess> Programs::create(const NodePlace& node, ProcessOrder order) {
-  if (node.role == "broker") return std::make_unique<Broker>(network_, kafka_, node.id, std::move(order));
+  if (node.role == "broker") return std::make_unique<BrokerProgram>(network_, kafka_, node.id, std::move(order));
   if (order.command.arguments.front() == "exit")
     return std::make_unique<Script>(network_, kafka_, node.id, std::move(order));
   if (order.command.arguments.front() == "copier")

@@ -2,8 +2,8 @@
 #include <algorithm>
 #include <set>
 
+#include "real/flink/analysis/events.h"
 #include "real/flink/trials/adapter.h"
-#include "real/record/flink_events.h"
 
 namespace wavetank::real {
 namespace {

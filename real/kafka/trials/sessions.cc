@@ -4,6 +4,7 @@
 #include <map>
 #include <string>
 
+#include "real/kafka/servers.h"
 #include "real/kafka/trials/adapter.h"
 #include "real/search/shortcuts.h"
 
@@ -78,7 +79,7 @@ void SessionShortcut::evict(const Member& member) {
   shortcuts_.note(0_s);
   site_.annotate(member.seen.client, "its session is ended early");
   const World& world = site_.world;
-  send_eviction(world.sockets, world.network.address_of(member.seen.server), world.kafka.eviction(member.seen));
+  send_eviction(world.sockets, world.network.address_of(member.seen.server), world.broker.eviction(member.seen));
   // The timers of a running process and of an open transaction cannot be put forward, so faults then keep their length.
   const Time aborted = member.silent_since + profile_.transaction_timeout;
   if (site_.cluster.state(member.seen.client) == NodeState::kUp)

@@ -1,0 +1,353 @@
+// Why a result is missing although its input record was fetched and committed.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <iterator>
+#include <set>
+
+#include "real/cause/history.h"
+#include "real/cause/known_patterns.h"
+#include "real/kafka/causes/handover.h"
+#include "real/kafka/causes/patterns.h"
+
+namespace wavetank::real {
+namespace {
+
+/// A client may hold a record back this long before it sends it.
+constexpr Duration kLongestLinger = 1_s;
+/// A process that ends sooner after a failure may still have meant to retry.
+constexpr Duration kLongestBackoff = 10_s;
+/// A row or a call is noticed up to this long after it was written.
+constexpr Duration kPollingDelay = 300_ms;
+/// So many records before a lost one show how a process commits.
+constexpr int64_t kFewRecords = 50;
+
+class LossReview {
+ public:
+  /// `commit` is the first one beyond the input record after `fetch`.
+  LossReview(const Trail& trail, const Call& fetch, const Call& commit)
+      : trail_(trail),
+        calls_(trail.calls()),
+        input_(trail.input()),
+        fetch_(fetch),
+        commit_(commit),
+        end_(calls_.end_of(commit.by)),
+        story_(calls_, partition_of(input_)) {
+    story_.show(&fetch);
+  }
+
+  Explanation explain() {
+    const Batch* attempt = nullptr;
+    for (const Batch* each : trail_.batches())
+      if (each->call->by == commit_.by && each->call->sent() >= fetch_.done()) attempt = each;
+    if (attempt != nullptr) return attempt->accepted() ? uncommitted_write(*attempt) : failed_write(*attempt);
+    // The remaining patterns place the record among its neighbours.
+    if (!trail_.names_input() || (trail_.trace().results.empty() && !trail_.output().empty())) return std::nullopt;
+    if (Explanation found = behind_lost_write()) return found;
+    if (const std::optional<Handover> handover = handover_after_turn()) {
+      if (Explanation found = blocked_output()) return found;
+      if (Explanation found = dropped_at(*handover)) return found;
+    }
+    if (Explanation found = unfinished_at_end()) return found;
+    if (Explanation found = skipped_on_replay()) return found;
+    if (end_ != nullptr && trail_.adjacent(commit_.by, true) == nullptr)
+      return std::nullopt;  // it may have been retrying
+    return blocked_output();
+  }
+
+ private:
+  Explanation blocked_output() { return trail_.is_in_topic() ? blocked_topic() : blocked_service(); }
+  int64_t offset_in(const Call& call) const { return entry_for(call.request, partition_of(input_))->offset; }
+  const std::string& worker() const { return calls_.name(commit_.by.node); }
+
+  /// The process ended between a plain commit of the offset and the end of the result's transaction.
+  Explanation uncommitted_write(const Batch& batch) {
+    if (end_ == nullptr || commit_.api() != "OffsetCommit" || batch.call->request->transaction.empty() ||
+        calls_.transaction_end(*batch.call) != nullptr)
+      return std::nullopt;
+    story_.show(&batch).say(fmt::format("{} fetched {}, and sent its result in a transaction that never committed.",
+                                        worker(), place_text(input_)));
+    return early_commit(kEarlyCommit, true);
+  }
+
+  Explanation failed_write(const Batch& batch) {
+    const Call& write = *batch.call;
+    const bool unacknowledged = write.request->field("Acks") == "0";
+    story_.show(&batch, unacknowledged)
+        .say(fmt::format("{} fetched {}, and sent its result in a Produce that {}.", worker(), place_text(input_),
+                         failure_text(batch)));
+    if (unacknowledged)
+      return story_.show(&commit_)
+          .say(fmt::format("With acks=0 there is no reply, so {} noticed nothing and committed offset {}.", worker(),
+                           offset_in(commit_)))
+          .as(kNoAcks);
+    // Offsets in a transaction count only from its end, so the failure may follow the TxnOffsetCommit.
+    if (const Call* const end = calls_.transaction_end(commit_); end != nullptr && end == calls_.transaction_end(write))
+      return story_.show(&commit_)
+          .show(end, true)
+          .say(fmt::format("{} committed the transaction with offset {}, and without that result.", worker(),
+                           offset_in(commit_)))
+          .as(kIncompleteTransaction);
+    const Time failed = write.reply != nullptr ? write.done() + write.reply->delay : write.sent() + kLongestLinger;
+    const bool gave_up = end_ == nullptr || (write.reply != nullptr && end_->at > failed + kLongestBackoff);
+    if (!gave_up || failed > commit_.sent()) return early_commit(kEarlyCommit, !gave_up);
+    return story_.show(&commit_, true)
+        .say(fmt::format("{} then committed offset {} and kept running, but never wrote the result.", worker(),
+                         offset_in(commit_)))
+        .say(quote_log(trail_, commit_.by.node, {write.sent(), commit_.sent()}))
+        .as(kIgnoredSendFailure);
+  }
+
+  /// Nothing passes a connection after a lost request, and without replies the client goes on writing into it.
+  Explanation behind_lost_write() {
+    const std::span<const Call* const> writes =
+        calls_.sent_by(commit_.by, "Produce", {kWholeRun.from, fetch_.done() + kLongestLinger});
+    if (!trail_.is_in_topic() || writes.empty() || writes.back()->arrived() ||
+        writes.back()->request->field("Acks") != "0")
+      return std::nullopt;
+    return story_.show(writes.back(), true)
+        .show(&commit_)
+        .say(
+            fmt::format("{0} fetched {1}. Its last Produce was lost, and no other got through. With acks=0 there is no "
+                        "reply, so {0} noticed nothing and committed offset {2}.",
+                        worker(), place_text(input_), offset_in(commit_)))
+        .as(kNoAcks);
+  }
+
+  /// The first Fetch of the partition by another process from `since` on; null if there is none.
+  const Call* successors_fetch(Time since) const {
+    const std::span<const Call* const> fetches = calls_.of("Fetch");
+    const TopicPartition partition = partition_of(input_);
+    for (auto each = std::ranges::lower_bound(fetches, since, {}, &Call::sent); each != fetches.end(); ++each)
+      if ((*each)->by != commit_.by && entry_for((*each)->request, partition) != nullptr) return *each;
+    return nullptr;
+  }
+
+  Explanation early_commit(const Pattern& pattern, bool interrupted) {
+    story_.show(&commit_, true)
+        .say(fmt::format("{} committed offset {} of {} before the result of offset {} was written.", worker(),
+                         offset_in(commit_), partition_name(partition_of(input_)), input_.offset));
+    if (!interrupted) return story_.as(pattern);
+    const Call* const resumed = successors_fetch(end_->at);
+    const std::string sequel =
+        resumed == nullptr ? ""
+                           : fmt::format(", and {} resumed at {}", calls_.name(resumed->by.node), offset_in(*resumed));
+    return story_.show(end_).show(resumed).say(fmt::format("It {}{}.", ending_text(*end_), sequel)).as(pattern);
+  }
+
+  /// The rebalance in which the running process lost the partition while the record was next in line.
+  std::optional<Handover> handover_after_turn() const {
+    const Neighbour* const previous = trail_.adjacent(commit_.by, false);
+    const Time turn =
+        previous != nullptr ? std::max(fetch_.done(), previous->written() - kPollingDelay) : fetch_.done();
+    const std::optional<Handover> handover = handover_of(calls_, commit_, input_, {turn, turn + kLongestBackoff});
+    if (!handover || (end_ != nullptr && end_->at < std::max(handover->step->sent(), commit_.sent()) + kLongestLinger))
+      return std::nullopt;
+    const Neighbour* const next = trail_.adjacent(commit_.by, true);
+    return next == nullptr || next->written() > handover->lookup->done() ? handover : std::nullopt;
+  }
+
+  /// Whether the process has committed one of the previous records before its result was acknowledged.
+  bool commits_ahead() const {
+    const OutputTrace::Sequence& written = trail_.written_by(commit_.by);
+    for (auto each = std::make_reverse_iterator(written.lower_bound(input_.offset));
+         each != written.rend() && each->first + kFewRecords >= input_.offset; ++each) {
+      const Neighbour& own = *each->second;
+      const Call* const commit = commit_after(calls_, *own.fetch, *own.input);
+      const bool answered = own.writer != nullptr && own.writer->reply != nullptr;
+      const Time safe = answered ? own.writer->done() + own.writer->reply->delay : own.written() - kPollingDelay;
+      if (commit != nullptr && commit->api() == "OffsetCommit" && commit->sent() < safe) return true;
+    }
+    return false;
+  }
+
+  /// A process that always commits ahead loses what it had committed, or had begun, when the rebalance came. The commit
+  /// of further records, whose work never began, is another mistake.
+  Explanation dropped_at(const Handover& handover) {
+    const Neighbour* const previous = trail_.adjacent(commit_.by, false);
+    const bool only_current =
+        offset_in(commit_) == input_.offset + 1 && previous != nullptr && previous->input->offset == input_.offset - 1;
+    const bool committed_before = commit_.sent() < handover.noticed;
+    const bool is_habit = (committed_before || only_current) && commits_ahead();
+    if (committed_before && !is_habit) return std::nullopt;
+    const std::string partition = partition_name(partition_of(input_));
+    const std::string sequel = fmt::format("{} resumed at {}.", calls_.name(handover.lookup->by.node),
+                                           entry_for(handover.lookup->reply, partition_of(input_))->offset);
+    story_.at("when it gave up partitions at " + to_string(handover.step->sent(), 3))
+        .show(previous != nullptr ? previous->writer : nullptr)
+        .show(handover.step)
+        .show(&commit_, true)
+        .show(handover.lookup);
+    if (is_habit)
+      return story_
+          .say(fmt::format("{} committed offset {} of {} before the result of offset {} was written. It gave up the "
+                           "partition in a rebalance, and {}",
+                           worker(), offset_in(commit_), partition, input_.offset, sequel))
+          .as(kEarlyCommit);
+    return story_
+        .say(fmt::format("{0} fetched {1}, and had not sent its result when the group rebalanced. {0} committed offset "
+                         "{2} when it gave up {3}, and kept running, but never wrote the result. {4}",
+                         worker(), place_text(input_), offset_in(commit_), partition, sequel))
+        .as(kDroppedAtRebalance);
+  }
+
+  /// A process that has written later results has skipped the record, unless others took as long and were overtaken
+  /// too.
+  Explanation unfinished_at_end() {
+    if (end_ == nullptr) return std::nullopt;
+    const Neighbour* const next = trail_.adjacent(commit_.by, true);
+    if (next == nullptr) return may_have_given_up() ? std::nullopt : early_commit(kEarlyCommit, true);
+    const std::optional<Duration> slowest = trail_.trace().longest_overtaken;
+    if (!slowest) return is_still_buffered(*next) ? early_commit(kEarlyCommit, true) : std::nullopt;
+    if (end_->at - fetch_.done() > *slowest * 2) return std::nullopt;
+    story_.show(next->writer)
+        .say(fmt::format(
+            "{} fetched {}, and finished offset {} first. Other records were also overtaken, and took up to {}.",
+            worker(), place_text(input_), next->input->offset, for_people(*slowest)));
+    return early_commit(kUnfinishedWork, true);
+  }
+
+  /// Whether the process can have dropped the record before it ended, so that its end explains nothing.
+  bool may_have_given_up() const {
+    std::set<NodeId> services;
+    for (const Call* call : service_calls(calls_, commit_.by, kWholeRun)) services.insert(call->request->server);
+    return end_->at > commit_.sent() + kLongestBackoff ||
+           std::ranges::any_of(services, [&](NodeId service) { return outage_of(service, turn()) != nullptr; });
+  }
+
+  /// A producer keeps the order only within each partition of the output.
+  bool is_still_buffered(const Neighbour& next) const {
+    const std::optional<StoredRecord>& expected = trail_.result().expected;
+    if (!trail_.is_in_topic() || !expected || end_->at - kLongestLinger >= next.written()) return false;
+    const OutputTrace::Sequence& written = trail_.written_by(commit_.by);
+    return std::none_of(written.upper_bound(input_.offset), written.end(),
+                        [&](const auto& each) { return each.second->stored->partition == expected->partition; });
+  }
+
+  /// The event that took a server down before the end of `period`, unless it was back before its beginning.
+  const ProcessEvent* outage_of(NodeId server, TimeSpan period) const {
+    using enum ProcessEvent::Kind;
+    const ProcessEvent::Kind back = calls_.record().header.nodes[server].announces ? kReady : kStarted;
+    const ProcessEvent* outage = nullptr;
+    for (const ProcessEvent& event : calls_.record().events) {
+      if (event.node != server || event.at > period.to) continue;
+      if (outage == nullptr && (event.kind == kEnded || event.kind == kExited || event.kind == kStopping))
+        outage = &event;
+      if (event.kind == back && event.at < period.from) outage = nullptr;
+    }
+    return outage;
+  }
+
+  /// The first process must have ended within this record: it had finished the one before, and no later one.
+  Explanation skipped_on_replay() {
+    const Call& earlier = *calls_.deliveries(input_).front();
+    const ProcessEvent* const end = earlier.by != commit_.by ? calls_.end_of(earlier.by) : nullptr;
+    const Neighbour* const redone = trail_.adjacent(commit_.by, false);
+    const Neighbour* const finished = trail_.adjacent(earlier.by, false);
+    if (end == nullptr || trail_.adjacent(earlier.by, true) != nullptr ||
+        (redone != nullptr && (finished == nullptr || finished->input->offset < redone->input->offset)))
+      return std::nullopt;
+    const std::span<const Call* const> before = service_calls(calls_, earlier.by, {earlier.done()});
+    const std::span<const Call* const> after = service_calls(calls_, commit_.by, {fetch_.done(), commit_.sent()});
+    if (before.empty() || after.empty() ||
+        std::ranges::any_of(after, [](const Call* each) { return may_have_failed(*each); }))
+      return std::nullopt;
+    const NodeId service = before.back()->request->server;
+    if (outage_of(service, {earlier.done(), commit_.sent()}) != nullptr) return std::nullopt;
+    return story_.show(&earlier)
+        .show(before.front())
+        .show(before.back())
+        .show(end, true)
+        .show(after.front())
+        .show(&commit_)
+        .say(fmt::format("{} fetched {}, began to exchange requests with {}, and {} before it had committed.",
+                         calls_.name(earlier.by.node), place_text(input_), calls_.name(service), ending_text(*end)))
+        .say(fmt::format(
+            "{} fetched the record again, asked {}, and committed offset {}, but the result was never written.",
+            worker(), calls_.name(service), offset_in(commit_)))
+        .as(kSkippedOnReplay);
+  }
+
+  /// When the process can have worked on the record: between the results of its neighbours.
+  TimeSpan turn() const {
+    const Neighbour* const previous = trail_.adjacent(commit_.by, false);
+    const Neighbour* const next = trail_.adjacent(commit_.by, true);
+    return {previous != nullptr ? std::max(fetch_.done(), previous->written() - kPollingDelay) : fetch_.done(),
+            next != nullptr ? next->written() : commit_.sent()};
+  }
+
+  Explanation blocked(const std::string& reason, TimeSpan period) {
+    return story_.show(&commit_, true)
+        .say(fmt::format("{0} fetched {1}. When that record had its turn, {2}. {0} committed offset {3} and kept "
+                         "running, but never wrote the result.",
+                         worker(), place_text(input_), reason, offset_in(commit_)))
+        .say(quote_log(trail_, commit_.by.node, period))
+        .as(kBlockedOutput);
+  }
+
+  /// A record that waits behind a failed or unanswered batch can expire within the client, without any request.
+  Explanation blocked_topic() {
+    const TimeSpan period = turn();
+    const Batch* ahead = nullptr;
+    for (const Batch& batch : calls_.batches()) {
+      const Call& write = *batch.call;
+      if (write.by != commit_.by || batch.partition.topic != trail_.result().output || write.sent() >= period.to ||
+          write.request->field("Acks") == "0")
+        continue;
+      if (!may_have_failed(write) || (write.acknowledged() && write.done() + write.reply->delay < period.from))
+        ahead = nullptr;
+      else if (ahead == nullptr)
+        ahead = &batch;
+    }
+    if (ahead == nullptr || trail_.trace().longest_overtaken || ahead->call->sent() - kLongestLinger > period.from ||
+        period.to - kLongestLinger < period.from)
+      return std::nullopt;
+    story_.show(ahead);
+    return blocked(fmt::format("a Produce to {} {}, and no other got through", partition_name(ahead->partition),
+                               failure_text(*ahead)),
+                   period);
+  }
+
+  Explanation blocked_service() {
+    const TimeSpan period = turn();
+    const std::span<const Call* const> all = service_calls(calls_, commit_.by, {Time{}});
+    const auto goes_elsewhere = [&](const Call* each) { return each->request->server != all.front()->request->server; };
+    if (all.empty() || std::ranges::any_of(all, goes_elsewhere) || trail_.trace().longest_overtaken)
+      return std::nullopt;
+    const std::string& service = calls_.name(all.front()->request->server);
+    if (const ProcessEvent* const outage = outage_of(all.front()->request->server, period)) {
+      story_.show(outage);
+      const bool refuses = outage->kind == ProcessEvent::Kind::kStopping && is_endpoint(calls_.record(), outage->node);
+      return blocked(service + (refuses ? " answered 503" : " was unavailable"), period);
+    }
+    for (const Call* call : service_calls(calls_, commit_.by, period))
+      if (!call->acknowledged()) {
+        story_.show(call);
+        return blocked(fmt::format("a request to {} {}", service, failure_text(*call)), period);
+      }
+    return std::nullopt;
+  }
+
+  const Trail& trail_;
+  const Calls& calls_;
+  const InputEntry& input_;
+  const Call& fetch_;
+  const Call& commit_;
+  const ProcessEvent* end_;  // of the committing process; null: it kept running
+  Story story_;
+};
+
+}  // namespace
+
+Explanation explain_loss(const Trail& trail) {
+  if (!trail.is(DamagedResult::Kind::kLost) || !trail.owns_inputs() || !trail.result().idempotency_key.empty())
+    return std::nullopt;
+  // An earlier commit has lost nothing if the record was delivered and committed again.
+  const std::vector<const Call*> fetches = trail.calls().deliveries(trail.input());
+  for (auto fetch = fetches.rbegin(); fetch != fetches.rend(); ++fetch)
+    if (const Call* const commit = commit_after(trail.calls(), **fetch, trail.input()))
+      return LossReview(trail, **fetch, *commit).explain();
+  return std::nullopt;
+}
+
+}  // namespace wavetank::real
