@@ -28,7 +28,8 @@ std::string error_before(const Record& record, const ProcessEvent& exit) {
 std::vector<scenarios::ProcessExit> exits_of(const Record& record) {
   std::vector<scenarios::ProcessExit> exits;
   for (const ProcessEvent& event : record.events)
-    if (event.kind == ProcessEvent::Kind::kExited)
+    // A broker exits when its disk fails, which says nothing about the application.
+    if (event.kind == ProcessEvent::Kind::kExited && !is_broker_or_controller(record.header.nodes[event.node].kind()))
       exits.push_back({event.at, record.header.nodes[event.node].name, event.text, error_before(record, event)});
   return exits;
 }

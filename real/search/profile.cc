@@ -37,19 +37,24 @@ double capacity_in(const Record& burst) {
 }
 
 /// Nothing for Wavetank's own clients, for Kafka's controller and for the set-up command, which get no faults.
-std::optional<Profile::Role::Kind> kind_of_role(const RecordedNode& node) {
-  using enum Profile::Role::Kind;
-  if (node.is_program()) return kProgram;
-  if (node.role == "broker") return kBroker;
-  if (node.role == "coordinator") return kCoordinator;
-  if (node.role == "controller" || node.role == "client" || node.role == "console" || node.role == "setup")
-    return std::nullopt;
-  return kService;
+std::optional<Profile::Role::Kind> searched_kind_of(const RecordedNode& node) {
+  switch (node.kind()) {
+    case NodeKind::kProgram:
+      return Profile::Role::Kind::kProgram;
+    case NodeKind::kCoordinator:
+      return Profile::Role::Kind::kCoordinator;
+    case NodeKind::kService:
+      return Profile::Role::Kind::kService;
+    case NodeKind::kBroker:
+      return Profile::Role::Kind::kBroker;
+    default:
+      return std::nullopt;
+  }
 }
 
 void add_roles(const Record& record, Profile& profile) {
   for (const RecordedNode& node : record.header.nodes) {
-    const std::optional<Profile::Role::Kind> kind = kind_of_role(node);
+    const std::optional<Profile::Role::Kind> kind = searched_kind_of(node);
     if (Profile::Role* const known = profile.role(node.role))
       ++known->count;
     else if (kind)
