@@ -112,6 +112,7 @@ struct ReportRequest {
   reports::NoiseFloor noise_floor;
   bool fail_on_regression = false;
   bool fail_on_verdict = false;
+  bool no_patterns = false;  ///< the causes of a run record have only their accounts
 };
 
 /// report, history: the results of many builds.

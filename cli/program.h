@@ -45,7 +45,8 @@ struct Program {
   std::function<void(CLI::App& command, Request& request)> describe_real = {};
   std::function<int(const Request& request)> run_real = {};
   /// Optional: judges a real run again. Nothing if the file is not the record of one.
-  std::function<std::optional<Result<scenarios::SuiteResult>>(const std::string& path)> judge_record = {};
+  std::function<std::optional<Result<scenarios::SuiteResult>>(const std::string& path, bool patterns)> judge_record =
+      {};
   /// Optional: a kind of scenario that has no model, and so is only validated or run on real processes.
   const SystemKind* application = nullptr;
 };

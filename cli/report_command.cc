@@ -117,11 +117,15 @@ int report_suite(const Request& request, StoredResults results, std::optional<re
   return write_documents(request, contents) ? exit_code_of(request, contents) : kOwnFailure;
 }
 
+constexpr const char* kPatternsNeedRecord = "--no-patterns needs one run record (*.record.jsonl.gz), and no results";
+
 /// A single file may be a real run's record or a tuning result, or may hold its own comparison with a baseline.
 int report_file(const Request& request) {
   const std::string& path = request.paths.front();
-  if (const auto judged = program().judge_record ? program().judge_record(path) : std::nullopt)
+  const bool patterns = !request.report.no_patterns;
+  if (const auto judged = program().judge_record ? program().judge_record(path, patterns) : std::nullopt)
     return *judged ? report_suite(request, {**judged}, std::nullopt) : complain_of(judged->error().message);
+  if (!patterns) return complain_of(kPatternsNeedRecord);
   const Result<reports::JsonValue> document = read_json_file(path);
   if (!document) return complain_of(document.error().message);
   if (const reports::JsonValue* const tuning = document->find("tuning"))
@@ -140,6 +144,7 @@ int report_file(const Request& request) {
 
 int report_results(const Request& request) {
   if (request.paths.size() == 1) return report_file(request);
+  if (request.report.no_patterns) return complain_of(kPatternsNeedRecord);
   Result<StoredResults> results = read_stored_results(request.paths);
   return results ? report_suite(request, std::move(*results), std::nullopt) : complain_of(results.error().message);
 }

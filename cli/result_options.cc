@@ -8,6 +8,7 @@
 #include "cli/date.h"
 #include "cli/files.h"
 #include "cli/options.h"
+#include "cli/program.h"
 #include "env/escape.h"
 #include "reports/formats/formats.h"
 #include "wavetank/option.h"
@@ -58,6 +59,9 @@ void describe_report(CLI::App& report, Request& request, ResultTexts& texts, std
   add_text(report, "--format", format, "human|json|github",
            "Output format; github adds annotations and a step summary (default: human)");
   report.add_flag("--timeline", request.timeline, "Show the full event timeline of a run");
+  if (program().judge_record)
+    report.add_flag("--no-patterns", request.report.no_patterns,
+                    "Explain the failure in a run record only by its account, without the known patterns");
   report.footer(
       "Examples:\n"
       "  wavetank report results.json --junit results.xml\n"

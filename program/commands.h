@@ -21,7 +21,7 @@ void add_real_options(CLI::App& command, Request& request, std::vector<CLI::Opti
 /// As Program::describe_real, Program::run_real and Program::judge_record.
 void describe_real(CLI::App& command, Request& request);
 int run_on_real_processes(const Request& asked);
-std::optional<Result<scenarios::SuiteResult>> judge_record_file(const std::string& path);
+std::optional<Result<scenarios::SuiteResult>> judge_record_file(const std::string& path, bool patterns);
 
 const Program& built_in_program();
 

@@ -136,7 +136,7 @@ int run_plan(const Request& request, const Plan& plan, RealRuns& runs) {
   return remark ? code : real_failure(remark.error());
 }
 
-Result<scenarios::SuiteResult> judge_stored(const std::string& path, const real::Record& record) {
+Result<scenarios::SuiteResult> judge_stored(const std::string& path, const real::Record& record, bool patterns) {
   const std::string& text = record.header.scenario;
   scenarios::ReadResult read = scenarios::read_scenario_text(systems_for(path, text), path, text);
   if (!read.scenario || (real::application_of(*read.scenario) == nullptr && !real::is_stream_job(*read.scenario)))
@@ -148,6 +148,13 @@ Result<scenarios::SuiteResult> judge_stored(const std::string& path, const real:
   scenarios::SuiteResult suite{this_build(), to_iso8601(record.header.began_unix_ms / 1000 * 1'000'000'000)};
   scenarios::RunResult& run = suite.runs.emplace_back(real::judge(*experiment_of(*read.scenario, stored), record));
   real::accept_known_failures(*read.scenario, run);
+  // Known failures are accepted by their patterns, so only the explanation is replaced.
+  if (!patterns && run.real) {
+    const scenarios::RealRun bare =
+        real::judge(*experiment_of(*read.scenario, stored), record, patterns).real.value_or(scenarios::RealRun());
+    run.real->cause = bare.cause;
+    run.real->causes = bare.causes;
+  }
   if (!read.scenario->faults.faults.empty())
     for (std::string& line : lines_of(real::unused_known_failures(*read.scenario, suite.runs)))
       run.caveats.push_back(std::move(line));
@@ -266,9 +273,10 @@ int run_on_real_processes(const Request& asked) {
   return sweep ? sweep_real(request, plan.scenarios.front(), **runs) : run_plan(request, plan, **runs);
 }
 
-std::optional<Result<scenarios::SuiteResult>> judge_record_file(const std::string& path) {
+std::optional<Result<scenarios::SuiteResult>> judge_record_file(const std::string& path, bool patterns) {
   if (!real::is_record_file(path)) return std::nullopt;
-  return real::read_record(path).and_then([&](const real::Record& record) { return judge_stored(path, record); });
+  return real::read_record(path).and_then(
+      [&](const real::Record& record) { return judge_stored(path, record, patterns); });
 }
 
 }  // namespace wavetank::cli
