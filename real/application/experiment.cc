@@ -253,6 +253,10 @@ class ApplicationExperiment final : public Experiment {
     return causes_at_hops(spec_, calls, damaged, results);
   }
 
+  std::vector<TracedResult> results_between_programs(const Record& record) const override {
+    return results_at_hops(record);
+  }
+
  private:
   void check_flink_job(ProblemList& problems, bool isolated) const {
     if (!isolated)

@@ -11,15 +11,18 @@
 
 namespace wavetank::real {
 
-/// One cause for each of `damaged`. If the requests prove no known pattern for a result, its cause is "unknown" and
-/// tells what happened to it, or to an earlier result of the same worker and moment.
+/// Some patterns scan the run's requests, so this bounds the time. The cause of further results is unknown.
+inline constexpr size_t kMostExamined = 20'000;
+
+/// One cause for each of `damaged`: the known pattern that the requests prove for it, or else unknown_cause().
 std::vector<scenarios::FailureCause> explain_each(const Calls& calls, const std::vector<DamagedResult>& damaged,
                                                   const std::vector<TracedResult>& results);
-/// Likewise, of results that are out of order.
-std::vector<scenarios::FailureCause> explain_each(const Calls& calls, const std::vector<ResultPair>& reordered,
-                                                  const std::vector<TracedResult>& results);
+/// Likewise, of a result that is out of order.
+scenarios::FailureCause explain_order(const Calls& calls, const ResultPair& reordered);
 /// `obstacle` is why the application did not catch up.
 scenarios::FailureCause explain_obstacle(const Calls& calls, const Obstacle& obstacle);
+/// It has no story.
+scenarios::FailureCause unknown_cause();
 /// An unknown cause that tells only `text` and the faults.
 scenarios::FailureCause untraced_cause(const Calls& calls, const std::string& text);
 

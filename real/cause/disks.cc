@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "real/cause/history.h"
 #include "real/cause/known_patterns.h"
+#include "real/cause/log_quote.h"
 #include "real/cause/patterns.h"
 
 namespace wavetank::real {

@@ -86,8 +86,6 @@ class FlinkCause {
     return story_.as(expired ? kExpiredTransaction : failed != nullptr ? kJobFailed : kRestartLoop);
   }
 
-  Story& story() { return story_; }
-
  private:
   Explanation end(const Trail& trail, const Pattern& pattern) { return story_.say(trail.consequence()).as(pattern); }
 
@@ -324,17 +322,10 @@ scenarios::FailureCause FlinkCauses::with_connectors(scenarios::FailureCause cau
   return cause;
 }
 
-scenarios::FailureCause FlinkCauses::of_stall(const Obstacle& obstacle) const {
+Explanation FlinkCauses::of_stall(const Obstacle& obstacle) const {
   if (Explanation found = FlinkCause(calls_, facts_, first_restore(), {}).of_stall()) return *found;
   if (Explanation found = explain_stall(calls_, obstacle); found && found->pattern == kCrashLoop.name) return *found;
-  return unknown(fmt::format("At the end, {}.", obstacle.text));
-}
-
-scenarios::FailureCause FlinkCauses::unknown(const std::string& text) const {
-  FlinkCause cause(calls_, facts_, first_restore(), {});
-  if (const std::string late = late_records_text(facts_.events); !late.empty())
-    cause.story().say("Flink dropped " + late + ".");
-  return cause.story().say(text).say("This fits none of the patterns that Wavetank knows.").as(kUnknownCause);
+  return std::nullopt;
 }
 
 }  // namespace wavetank::real

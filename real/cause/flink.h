@@ -32,9 +32,7 @@ class FlinkCauses {
   FlinkCauses& operator=(const FlinkCauses&) = delete;
 
   Explanation of_damage(const Trail& trail) const;
-  scenarios::FailureCause of_stall(const Obstacle& obstacle) const;
-  /// Tells the job's first recovery, and then `text`.
-  scenarios::FailureCause unknown(const std::string& text) const;
+  Explanation of_stall(const Obstacle& obstacle) const;
 
  private:
   Explanation swallowed_send(const Trail& trail) const;

@@ -146,6 +146,36 @@ inline constexpr Pattern kEarlyReply{
     "early-reply", "A request was acknowledged before its result was stored",
     "Reply only after Kafka has acknowledged the record, and with an error if it has not."};
 
+// Of any broker or store. An account proves them, and gives them its own title.
+inline constexpr Pattern kEarlyAcknowledgement{
+    "early-ack", "A consumer ended between taking an input and writing its result",
+    "Acknowledge a message only after its result is written. Many clients and task queues do so on receipt by default; "
+    "look for a setting such as `acks_late` or `auto_ack`. If yours already acknowledges late, the service may deliver "
+    "the message again only after a timeout: raise `expect.converge_within` beyond that."};
+inline constexpr Pattern kUnconfirmedWrite{
+    kEarlyReply.name, "A request was answered before a service had confirmed its write",
+    "Turn on the service's confirmations, such as publisher confirms, and reply only after one has come. Reply with an "
+    "error if none does."};
+inline constexpr Pattern kRedeliveredEffect{kRepeatedEffect.name,
+                                            "An input was delivered again, and its result was written again",
+                                            "A broker delivers a message again until it is acknowledged. Make the "
+                                            "write idempotent, as with a unique key on the "
+                                            "input's id, or expect at-least-once."};
+inline constexpr Pattern kUnsyncedService{
+    kUnsyncedWrite.name, "A service lost a write that it had answered, in a power failure",
+    "This is due to the service's settings, not to the application. Let the service sync each write before it answers, "
+    "and check that the test has production's settings. If it may lose data, as a cache may, accept this cause in "
+    "`known_failures`."};
+inline constexpr Pattern kForgetfulService{
+    "lost-by-service", "A service lost a write that it had answered",
+    "This is due to the service's settings, not to the application. Let the service store each write on disk, or on a "
+    "majority of its replicas, before it answers, and check that the test has production's settings. If it may lose "
+    "data, as a cache may, accept this cause in `known_failures`."};
+inline constexpr Pattern kUndeliveredAfterRestart{
+    "undelivered-after-restart", "A service never delivered an input that it took before a restart",
+    "Either the service did not keep the message, or its consumer resumed behind it. Make the queue and its messages "
+    "durable, and let the consumer resume from a stored position."};
+
 // Of Flink jobs.
 inline constexpr Pattern kAtLeastOnceSink{
     "at-least-once-sink", "A restore replayed results that the sink had already published",
@@ -200,9 +230,11 @@ inline constexpr Pattern kKnownPatterns[] = {kAtLeastOnceSink,
                                              kDeadCoordinator,
                                              kDroppedAtRebalance,
                                              kDualWrite,
+                                             kEarlyAcknowledgement,
                                              kEarlyCommit,
                                              kUnfinishedWork,
                                              kEarlyReply,
+                                             kUnconfirmedWrite,
                                              kExpiredTransaction,
                                              kFreshIdempotencyKey,
                                              kIgnoredDiskError,
@@ -214,6 +246,7 @@ inline constexpr Pattern kKnownPatterns[] = {kAtLeastOnceSink,
                                              kLateTransactionEnd,
                                              kLateRecords,
                                              kLatestOffset,
+                                             kForgetfulService,
                                              kReplayBelowCommit,
                                              kNoAcks,
                                              kNoHighAvailability,
@@ -225,6 +258,7 @@ inline constexpr Pattern kKnownPatterns[] = {kAtLeastOnceSink,
                                              kOvertakenRetry,
                                              kRepeatedEffect,
                                              kRetriedEffect,
+                                             kRedeliveredEffect,
                                              kRestartLoop,
                                              kPlainRetry,
                                              kReusedSequence,
@@ -232,6 +266,7 @@ inline constexpr Pattern kKnownPatterns[] = {kAtLeastOnceSink,
                                              kStaleState,
                                              kStartAtEnd,
                                              kUncheckpointedState,
+                                             kUndeliveredAfterRestart,
                                              kUnfencedZombie,
                                              kForgetfulZombie,
                                              kUnfinishedRebalance,
@@ -241,6 +276,7 @@ inline constexpr Pattern kKnownPatterns[] = {kAtLeastOnceSink,
                                              kUnsavedState,
                                              kUnsentOffsets,
                                              kUnstableOffsets,
-                                             kUnsyncedWrite};
+                                             kUnsyncedWrite,
+                                             kUnsyncedService};
 
 }  // namespace wavetank::real

@@ -6,8 +6,8 @@
 #include <set>
 
 #include "real/cause/handover.h"
-#include "real/cause/history.h"
 #include "real/cause/known_patterns.h"
+#include "real/cause/log_quote.h"
 #include "real/cause/patterns.h"
 
 namespace wavetank::real {

@@ -12,7 +12,6 @@
 
 #include "env/check.h"
 #include "real/cause/cause.h"
-#include "real/cause/history.h"
 #include "real/cause/known_patterns.h"
 #include "real/compare/consequences.h"
 #include "real/compare/input_index.h"
@@ -208,10 +207,7 @@ class HopStage {
     };
     if (hop_.suspects.size() == 1 || std::ranges::none_of(damaged, was_fetched))
       return explain_each(calls, damaged, results_);
-    const Evidence evidence(calls, results_, damaged);
-    const Trail trail(evidence, damaged.front());
-    std::vector<scenarios::FailureCause> causes(damaged.size(),
-                                                history_of(trail, trail.consequence()).as(kUnknownCause));
+    std::vector<scenarios::FailureCause> causes(damaged.size(), unknown_cause());
     return causes;
   }
 
@@ -241,10 +237,8 @@ class HopStage {
       if (cause.pattern == kUnknownCause.name ||
           (damaged[i].inputs.size() == 1 && damaged[i].kind == origins[origin].kind))
         continue;
-      cause = {std::string(kUnknownCause.name), std::string(kUnknownCause.title),
-               fmt::format("{} That may not explain all that is wrong with the result `{}` in {}.", cause.story,
-                           damaged[i].text, hop_.output),
-               "", cause.steps};
+      // The cause of the record may not explain all that is wrong with the result.
+      cause = unknown_cause();
       name_hop(cause);
     }
     adopt_causes(pipeline_.record, {origins, known}, damaged, causes);
@@ -359,6 +353,15 @@ Flow::Names possible_writers(const ApplicationSpec& spec, const Flow& flow, cons
       writers.insert(program);
   }
   return writers.empty() ? all : writers;
+}
+
+std::vector<TracedResult> results_at_hops(const Record& record) {
+  if (record.hops.empty()) return {};
+  const TracedPipeline pipeline(record, flow_of(record));
+  std::vector<TracedResult> results;
+  for (const auto& [topic, hop] : pipeline.hops)
+    for (const auto& [input, each] : hop.found) results.push_back({{topic, each->partition}, each->offset, input});
+  return results;
 }
 
 std::vector<scenarios::FailureCause> causes_at_hops(const ApplicationSpec& spec, const Calls& calls,

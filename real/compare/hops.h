@@ -16,6 +16,9 @@ std::vector<scenarios::FailureCause> causes_at_hops(const ApplicationSpec& spec,
                                                     const std::vector<DamagedResult>& damaged,
                                                     const std::vector<TracedResult>& results);
 
+/// The records in the topics between programs that name their input.
+std::vector<TracedResult> results_at_hops(const Record& record);
+
 /// The programs that may write `output`. Requests to stores are not parsed, so that can be more than do.
 Flow::Names possible_writers(const ApplicationSpec& spec, const Flow& flow, const std::string& output);
 

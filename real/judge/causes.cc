@@ -9,12 +9,17 @@
 
 #include "env/check.h"
 #include "env/counted.h"
+#include "real/cause/accounted_cause.h"
 #include "real/cause/cause.h"
 #include "real/cause/known_patterns.h"
+#include "real/cause/trail.h"
 #include "real/progress/log_errors.h"
 
 namespace wavetank::real {
 namespace {
+
+/// The account of an aggregate follows each input of its key, so this bounds the time.
+constexpr size_t kMostFollowedInputs = 2'000'000;
 
 class CauseGroups {
  public:
@@ -43,36 +48,129 @@ uint64_t undescribed_violations(const Finding& finding, const Damage& damage) {
   return all - std::min(all, described);
 }
 
-std::vector<scenarios::FailureCause> causes_of_damage(const FailureEvidence& evidence,
-                                                      const scenarios::RunResult& run) {
-  const std::vector<std::string> violated = scenarios::violated_by(run);
-  const auto counts = [&](std::string_view check) {
-    return std::ranges::count(violated, check) != 0 && std::ranges::count(evidence.checks, check) != 0;
-  };
-  CauseGroups groups;
+bool violates_check(const FailureEvidence& evidence, const scenarios::RunResult& run, std::string_view check) {
+  return std::ranges::count(scenarios::violated_by(run), check) != 0 && std::ranges::count(evidence.checks, check) != 0;
+}
+
+/// Those that fail the run, by their kind and their first input.
+std::vector<DamagedResult> failing_results(const FailureEvidence& evidence, const scenarios::RunResult& run) {
+  std::vector<std::string> checks = evidence.checks;
+  std::erase_if(checks, [&](const std::string& each) { return !violates_check(evidence, run, each); });
   std::vector<DamagedResult> damaged = evidence.damage.results;
-  std::erase_if(damaged, [&](const DamagedResult& each) { return !counts(each.check); });
+  std::erase_if(damaged, [&](const DamagedResult& each) { return std::ranges::count(checks, each.check) == 0; });
   std::ranges::stable_sort(damaged, {}, [](const DamagedResult& each) {
     return std::pair(each.kind, each.inputs.empty() ? SIZE_MAX : each.inputs.front());
   });
-  if (!damaged.empty()) {
-    std::vector<scenarios::FailureCause> causes =
-        evidence.experiment.explain_damage(evidence.calls, damaged, evidence.results);
-    CHECK(causes.size() == damaged.size(), "each damaged result has one cause");
-    for (size_t i = 0; i < causes.size(); ++i) groups.add(std::move(causes[i]), damaged[i].check, 1);
+  return damaged;
+}
+
+std::vector<TracedResult> results_on_paths(const FailureEvidence& evidence) {
+  std::vector<TracedResult> results = evidence.results;
+  for (const TracedResult& each : evidence.experiment.results_between_programs(evidence.calls.record()))
+    if (std::ranges::none_of(evidence.calls.record().streams,
+                             [&](const Stream& stream) { return stream.name == each.output.topic; }))
+      results.push_back(each);
+  return results;
+}
+
+/// Gives each damaged result and each stall its account, and then its pattern.
+class CauseFinder {
+ public:
+  CauseFinder(const FailureEvidence& evidence, const scenarios::RunResult& run)
+      : evidence_(evidence),
+        run_(run),
+        damaged_(failing_results(evidence, run)),
+        accounts_(calls_.record(), results_on_paths(evidence), evidence.damage.results) {}
+
+  std::vector<scenarios::FailureCause> find() {
+    add_damaged_results();
+    if (violates_check(evidence_, run_, scenarios::kReordering)) add_reorderings();
+    for (const Finding& finding : run_.findings) add_undescribed(finding);
+    std::vector<scenarios::FailureCause> causes = groups_.take();
+    for (const Finding& finding : run_.findings)
+      if (finding.invariant == "convergence" && finding.verdict == Verdict::kViolated)
+        causes.push_back(cause_of_stall(finding));
+    return causes;
   }
-  if (counts(scenarios::kReordering))
-    for (scenarios::FailureCause& cause : explain_each(evidence.calls, evidence.damage.reordered, evidence.results))
-      groups.add(std::move(cause), scenarios::kReordering, 1);
-  for (const Finding& finding : run.findings) {
-    const uint64_t left = counts(finding.invariant) ? undescribed_violations(finding, evidence.damage) : 0;
-    if (left == 0) continue;
+
+ private:
+  /// `untraced` is told if neither the account nor a pattern says anything.
+  scenarios::FailureCause combined(const Account& account, scenarios::FailureCause found, const std::string& untraced) {
+    if (!account.text.empty())
+      return evidence_.patterns ? cause_with_pattern(account, std::move(found)) : cause_of_account(account);
+    if (found.pattern != kUnknownCause.name) return found;
+    const auto [known, added] = untraced_.try_emplace(untraced);
+    if (added) known->second = untraced_cause(calls_, untraced);
+    scenarios::FailureCause cause = known->second;
+    cause.title = found.title;
+    return cause;
+  }
+
+  void add_damaged_results() {
+    if (damaged_.empty()) return;
+    std::vector<scenarios::FailureCause> found =
+        evidence_.patterns ? evidence_.experiment.explain_damage(calls_, damaged_, evidence_.results)
+                           : std::vector(damaged_.size(), unknown_cause());
+    CHECK(found.size() == damaged_.size(), "each damaged result has one cause");
+    const Evidence batches(calls_, evidence_.results, damaged_);
+    size_t followed = 0;
+    for (size_t i = 0; i < damaged_.size(); ++i) {
+      const DamagedResult& result = damaged_[i];
+      followed += result.inputs.empty() ? calls_.record().input.size() : result.inputs.size();
+      const bool examined = i < kMostExamined && followed <= kMostFollowedInputs;
+      const Account account = examined ? accounts_.of(result, carriers_in(Trail(batches, result))) : Account();
+      const char* const untraced = examined ? "The record does not show the path of the input of these results."
+                                            : "The run has too many damaged results to examine each.";
+      groups_.add(combined(account, std::move(found[i]), untraced), result.check, 1);
+    }
+  }
+
+  static std::vector<Carrier> carriers_in(const Trail& trail) {
+    std::vector<Carrier> carriers;
+    for (const Batch* batch : trail.batches()) carriers.push_back({batch->call->request, batch->partition});
+    return carriers;
+  }
+
+  void add_reorderings() {
+    size_t examined = 0;
+    for (const ResultPair& pair : evidence_.damage.reordered) {
+      const bool examines = examined++ < kMostExamined;
+      groups_.add(combined(examines ? accounts_.of(pair) : Account(),
+                           examines && evidence_.patterns ? explain_order(calls_, pair) : unknown_cause(),
+                           "These results came out of order, and their writes were not traced."),
+                  scenarios::kReordering, 1);
+    }
+  }
+
+  void add_undescribed(const Finding& finding) {
+    const uint64_t left =
+        violates_check(evidence_, run_, finding.invariant) ? undescribed_violations(finding, evidence_.damage) : 0;
+    if (left == 0) return;
     const std::string text = fmt::format("The check {} has {} that cannot be traced to an input record.",
                                          finding.invariant, quantity(left, "violation"));
-    groups.add(untraced_cause(evidence.calls, text), finding.invariant, left);
+    groups_.add(untraced_cause(calls_, text), finding.invariant, left);
   }
-  return groups.take();
-}
+
+  scenarios::FailureCause cause_of_stall(const Finding& finding) {
+    const Obstacle obstacle = evidence_.obstacle.value_or(Obstacle{finding.summary});
+    const Account account = accounts_.of(obstacle);
+    const std::string outcome = fmt::format("At the end, {}.", obstacle.text);
+    scenarios::FailureCause cause =
+        combined(account, evidence_.patterns ? explain_obstacle(calls_, obstacle) : unknown_cause(), outcome);
+    if (cause.pattern == kUnknownCause.name && !account.text.empty()) cause.story += " " + outcome;
+    if (cause.node.empty() && obstacle.node != kNoNode) cause.node = calls_.name(obstacle.node);
+    cause.checks = {finding.invariant};
+    return cause;
+  }
+
+  const FailureEvidence& evidence_;
+  const Calls& calls_ = evidence_.calls;
+  const scenarios::RunResult& run_;
+  std::vector<DamagedResult> damaged_;
+  Accounts accounts_;
+  CauseGroups groups_;
+  std::map<std::string, scenarios::FailureCause> untraced_;  // by their text
+};
 
 /// When the faults began that led to a cause. A run of a search has many, one after another.
 Time start_of_faults_behind(const scenarios::FailureCause& cause, const Record& record) {
@@ -97,18 +195,14 @@ std::vector<scenarios::FailureCause> OutputJudge::explain_damage(const Calls& ca
 
 std::vector<scenarios::FailureCause> causes_of(const FailureEvidence& evidence, const scenarios::RunResult& run) {
   const Calls& calls = evidence.calls;
-  std::vector<scenarios::FailureCause> causes = causes_of_damage(evidence, run);
-  for (const Finding& finding : run.findings)
-    if (finding.invariant == "convergence" && finding.verdict == Verdict::kViolated) {
-      causes.push_back(explain_obstacle(calls, evidence.obstacle.value_or(Obstacle{finding.summary})));
-      causes.back().checks = {finding.invariant};
-    }
+  if (std::ranges::count(run.findings, Verdict::kViolated, &Finding::verdict) == 0) return {};
+  std::vector<scenarios::FailureCause> causes = CauseFinder(evidence, run).find();
   for (scenarios::FailureCause& cause : causes) {
     if (run.real) name_library_settings(run.real->clients, cause);
     cause.first_error = first_error_since(calls.record(), start_of_faults_behind(cause, calls.record()), cause.node);
   }
   std::ranges::stable_sort(causes, std::greater(), [](const scenarios::FailureCause& each) {
-    return std::pair(each.pattern != kUnknownCause.name, each.results);
+    return std::tuple(each.pattern != kUnknownCause.name, each.title != kUnknownCause.title, each.results);
   });
   return causes;
 }

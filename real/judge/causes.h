@@ -18,9 +18,10 @@ struct FailureEvidence {
   const Damage& damage;
   const std::vector<std::string>& checks;  ///< the names of the findings about the output
   const std::optional<Obstacle>& obstacle;
+  bool patterns = true;  ///< false: each cause has only its account, and the pattern "unknown"
 };
 
-/// One cause for each pattern, worker and moment. Every violation that `run` has of `checks` is counted in one of them,
+/// One cause for each title, worker and moment. Every violation that `run` has of `checks` is counted in one of them,
 /// and a violated `convergence` has one too. A result counts for a known pattern only if that is proven for this very
 /// result; all others count for "unknown". The known causes come first, and among them those with more results.
 std::vector<scenarios::FailureCause> causes_of(const FailureEvidence& evidence, const scenarios::RunResult& run);

@@ -269,7 +269,7 @@ DataVerdict judge_data(const OutputJudge& experiment, const Record& record) {
   return verdict;
 }
 
-scenarios::RunResult judge(const OutputJudge& experiment, const Record& record) {
+scenarios::RunResult judge(const OutputJudge& experiment, const Record& record, bool patterns) {
   const scenarios::Scenario& scenario = experiment.scenario();
   const RecordHeader& header = record.header;
   const Ending& ending = record.ending;
@@ -320,7 +320,8 @@ scenarios::RunResult judge(const OutputJudge& experiment, const Record& record) 
   describe_flink_job(record, run);
   if (!header.digest.empty()) note_virtual_time(scenario, record, run);
   conclude_with_controls(header.controls, run);
-  run.real->causes = causes_of({experiment, calls, output.results, data->damage, data->checks, obstacle}, run);
+  run.real->causes =
+      causes_of({experiment, calls, output.results, data->damage, data->checks, obstacle, patterns}, run);
   if (!run.real->causes.empty()) run.real->cause = run.real->causes.front();
   return run;
 }

@@ -8,7 +8,8 @@
 namespace wavetank::real {
 
 /// A pure function of the experiment's scenario and the record. Output that cannot be interpreted is a set-up failure.
-scenarios::RunResult judge(const OutputJudge& experiment, const Record& record);
+/// Without `patterns`, each cause has only its account.
+scenarios::RunResult judge(const OutputJudge& experiment, const Record& record, bool patterns = true);
 
 struct DataVerdict {
   uint64_t missing = 0;        ///< results that more output could still make right

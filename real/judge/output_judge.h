@@ -37,6 +37,8 @@ class OutputJudge {
   virtual std::vector<scenarios::FailureCause> explain_damage(const Calls& calls,
                                                               const std::vector<DamagedResult>& damaged,
                                                               const std::vector<TracedResult>& results) const;
+  /// The records in the topics between programs that name their input. An account follows an input through them.
+  virtual std::vector<TracedResult> results_between_programs(const Record& /*record*/) const { return {}; }
 
  private:
   const scenarios::Scenario& scenario_;

@@ -30,7 +30,6 @@ class ScriptedFailure {
 
   void compress() { compressed_ = true; }
   void wait(Duration time) { now_ += time; }
-  void log(const std::string& line) { record_.logs = {{"worker-1", {{now_ - Time{}, line}}}}; }
   void event(NodeId node, ProcessEvent::Kind kind) { record_.events.push_back({now_, node, kind}); }
   void disk(DiskEvent::Kind kind, const char* file, Duration age) {
     record_.disks.push_back({now_, 0, kind, file, now_ - age, 10, "ENOSPC"});
@@ -281,19 +280,6 @@ TEST(Cause, a_replay_explains_only_the_calls_that_it_repeated) {
   EXPECT_EQ(run.cause(kind, {1}).title, "A retry repeated a write to a service");
   EXPECT_EQ(run.cause(kind, {2}).title, "A replay repeated a write to a service");
   EXPECT_EQ(run.cause(kind, {2}, "idempotency-key").pattern, "fresh-idempotency-key");
-}
-
-TEST(Cause, an_unknown_cause_still_has_the_fetch_the_calls_the_commit_and_the_log_of_its_record) {
-  ScriptedFailure run(Stream::Kind::kRows);
-  run.fetch(0, 2);
-  run.log("skipping id-0");
-  run.call(1);
-  run.commit(2);
-  const scenarios::FailureCause cause = run.cause(DamagedResult::Kind::kLost, {0});
-  EXPECT_EQ(cause.pattern, "unknown");
-  for (const char* part :
-       {"worker-1 fetched offset 0 of in/0, and committed past it", "1 request to shop-1", "skipping id-0"})
-    EXPECT_NE(cause.story.find(part), std::string::npos) << cause.story;
 }
 
 }  // namespace

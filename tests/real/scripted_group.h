@@ -109,6 +109,7 @@ class ScriptedGroup {
                   .server = api == "service" ? kDatabase : kBroker,
                   .connection = worker_,
                   .api = api,
+                  .decoded = api != "service",
                   .client_id = client_id_,
                   .producer_id = api == "Produce" ? 7 : -1,
                   .partitions = asked};

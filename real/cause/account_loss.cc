@@ -1,0 +1,272 @@
+// Where a lost input left its usual path: a write that its holder did not complete, or a delivery that never came.
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "real/cause/account_parts.h"
+#include "real/cause/narrative.h"
+#include "real/cause/story.h"
+
+namespace wavetank::real {
+namespace {
+
+/// An end that comes later than the usual work plus this is not told, because the input was lost before it.
+constexpr Duration kLatestRelatedEnd = 10_s;
+/// The work on an input may take this much longer than twice its usual time.
+constexpr Duration kSlackOfWork = 1_s;
+
+/// A stored write to the output has another result of the input than the lost one. A write to another output has
+/// nothing to do with it.
+std::vector<Handling> handlings_of_lost(const DamageCase& damage) {
+  std::vector<Handling> handlings = damage.paths().handlings(damage.input(), damage.carriers);
+  for (Handling& handling : handlings)
+    std::erase_if(handling.writes, [&](const PathStep* write) {
+      return !write->is_inferred() && write->place == damage.result.output &&
+             std::ranges::count(damage.carriers, write) == 0;
+    });
+  return handlings;
+}
+
+/// Whether a write arrived, and got its reply if such writes usually do.
+bool is_complete_write(const PathStep& write, const UsualStep& usual) {
+  return write.may_have_effect() && (!write.is_inferred() || !usual.answered || trouble_of(write).empty());
+}
+
+struct LastHolder {
+  const Handling* handling = nullptr;
+  const UsualStep* missing = nullptr;  ///< the write that it did not complete; null: none is usual
+};
+
+/// The first role that had the input and did not complete one of its usual writes.
+LastHolder holder_without_write(const DamageCase& damage, const std::vector<Handling>& handlings) {
+  LastHolder first;
+  for (const UsualStep& usual : damage.usual().steps()) {
+    if (usual.kind != InputStep::Kind::kWrite) continue;
+    const Handling* last = nullptr;
+    bool written = false;
+    for (const Handling& handling : handlings) {
+      if (damage.around().role(handling.process().node) != usual.role) continue;
+      last = &handling;
+      for (const PathStep* write : handling.writes)
+        written |= usual.matches(*write, damage.around()) && is_complete_write(*write, usual) &&
+                   std::ranges::count(damage.carriers, write) == 0;
+    }
+    if (last == nullptr || written) continue;
+    if (usual.place == damage.result.output) return {last, &usual};
+    if (first.handling == nullptr) first = {last, &usual};
+  }
+  return first;
+}
+
+class LossAccount {
+ public:
+  LossAccount(const DamageCase& damage, const std::vector<Handling>& handlings, const LastHolder& holder)
+      : damage_(damage),
+        handlings_(handlings),
+        handling_(*holder.handling),
+        missing_(holder.missing),
+        narrative_(damage.paths(), input_name_) {}
+
+  Account tell() {
+    std::vector<const PathStep*> writes = handling_.writes;
+    std::erase_if(writes, [&](const PathStep* each) { return !is_worth_telling(*each); });
+    narrative_.tell_writes(writes);
+    narrative_.tell_acknowledgement(handling_);
+    if (is_unacknowledged()) narrative_.tell(delivery_.at, "never acknowledged it");
+    if (delivery_.message == nullptr && handling_.acknowledgements.empty())
+      narrative_.tell(Time::never(), "did not answer with success");
+    narrative_.tell_pause(around_.pause_in(delivery_.node, work_));
+    const bool handed_over = tell_handover();
+    const ProcessEvent* const end = handed_over ? nullptr : related_end();
+    narrative_.tell_end(end);
+    const auto times = std::ranges::count_if(
+        handlings_, [&](const Handling& each) { return each.delivery->place == delivery_.place && is_peer(each); });
+    narrative_.say(fmt::format(
+        "{} {}", input_name_, narrative_.delivered(delivery_, times > 1 ? fmt::format(" {} times, last", times) : "")));
+    const auto failed = std::ranges::find_if(writes, [](const PathStep* each) { return has_failed_write(*each); });
+    const PathStep* const failed_write = failed == writes.end() ? nullptr : *failed;
+    mark_decisive(failed_write, end);
+    tell_outcome(failed_write != nullptr);
+    return conclude(failed_write, end != nullptr && end->at <= work_.to, handed_over);
+  }
+
+ private:
+  static bool has_failed_write(const PathStep& write) { return !write.may_have_effect() || !trouble_of(write).empty(); }
+
+  bool is_peer(const Handling& other) const {
+    return around_.role(other.process().node) == around_.role(delivery_.node);
+  }
+
+  /// A message back to the source, such as a late acknowledgement that names the id, is part of no result.
+  bool is_worth_telling(const PathStep& write) const {
+    if (!write.is_inferred() || write.place != delivery_.place) return true;
+    return missing_ != nullptr && write.outcome == InputStep::Outcome::kFailed;
+  }
+
+  /// An unparsed acknowledgement may use another connection, so no message to that service may have arrived.
+  bool is_unacknowledged() const {
+    if (around_.runs_job() || delivery_.of_call || !handling_.acknowledgements.empty()) return false;
+    if (delivery_.is_inferred())
+      return std::ranges::none_of(around_.requests_of(delivery_.by, {delivery_.at}), [&](const Exchange* each) {
+        return around_.role(each->server) == delivery_.place && each->treatment != Treatment::kDropped;
+      });
+    return std::ranges::none_of(damage_.paths().of(damage_.input()), [&](const PathStep* each) {
+      return each->kind == InputStep::Kind::kAcknowledge && each->place == delivery_.place;
+    });
+  }
+
+  TimeSpan period_of_work() const {
+    Time until = delivery_.at + usual_time_.value_or(0_s) * 2;
+    if (acknowledgement_ != nullptr) until = std::max(until, acknowledgement_->at);
+    for (const PathStep* write : handling_.writes) until = std::max(until, write->at);
+    return {delivery_.at, until + kSlackOfWork};
+  }
+
+  const ProcessEvent* related_end() const {
+    const ProcessEvent* const end = around_.end_of(delivery_.by);
+    if (end == nullptr || seen_ != Time::never() || around_.loss_at(*end) != nullptr) return end;
+    return end->at <= work_.to + kLatestRelatedEnd ? end : nullptr;
+  }
+
+  /// Whether the next delivery from its partition went to another node while this process was still at work.
+  bool tell_handover() {
+    if (delivery_.is_inferred() || acknowledgement_ == nullptr || delivery_.of_call || around_.runs_job()) return false;
+    const std::span<const PathStep* const> deliveries = damage_.paths().deliveries_like(delivery_);
+    const auto next =
+        std::ranges::upper_bound(deliveries, acknowledgement_->at, {}, [](const PathStep* each) { return each->at; });
+    if (next == deliveries.end() || (*next)->node == delivery_.node) return false;
+    const ProcessEvent* const end = around_.end_of(delivery_.by);
+    if ((end != nullptr && end->at <= (*next)->at) || (*next)->at > work_.to + kLatestRelatedEnd) return false;
+    const std::string partition = partition_name(delivery_.partition);
+    narrative_.tell((*next)->at, fmt::format("gave up {} to {}", partition, around_.name((*next)->node)));
+    narrative_.note((*next)->at, (*next)->node, "takes over " + partition);
+    return true;
+  }
+
+  void mark_decisive(const PathStep* failed_write, const ProcessEvent* end) {
+    const bool acknowledged = acknowledgement_ != nullptr && !around_.runs_job() && !acknowledgement_->is_inferred();
+    if (acknowledged && seen_ == Time::never())
+      narrative_.decide(*acknowledgement_);
+    else if (failed_write != nullptr)
+      narrative_.decide(*failed_write);
+    else if (end != nullptr)
+      narrative_.decide(end->at);
+    else
+      narrative_.decide(delivery_);
+  }
+
+  /// A checkpoint that began after the delivery need not cover it, but then a restart would deliver it again.
+  std::string job_sequel() {
+    using enum JobStep::Kind;
+    const Time last = handling_.writes.empty() ? delivery_.at : handling_.writes.back()->at;
+    const JobStep* const restart = around_.first_job_step(kRestart, {delivery_.at});
+    const JobStep* const checkpoint = around_.first_job_step(kCheckpoint, {last});
+    std::vector<std::string> clauses;
+    for (const JobStep* step :
+         {checkpoint != nullptr && (restart == nullptr || checkpoint->at < restart->at) ? checkpoint : nullptr, restart,
+          around_.first_job_step(kLateRecords, {delivery_.at})}) {
+      if (step == nullptr) continue;
+      if (clauses.empty()) narrative_.decide(step->at);
+      const std::string clause = narrative_.job_did(*step);
+      clauses.push_back(clauses.empty() ? clause : clause.substr(std::string_view("the job ").size()));
+    }
+    return joined_clauses(clauses);
+  }
+
+  void tell_outcome(bool has_failed_write) {
+    const std::string& output = damage_.result.output;
+    std::string context = around_.runs_job() ? job_sequel() : "";
+    const Time until = std::min(work_.to - kSlackOfWork + 100_ms, around_.death_of(delivery_.by));
+    if (context.empty() && !has_failed_write) context = narrative_.hindrance(delivery_.by, {work_.from, until});
+    const std::string usually =
+        usual_time_ && context.empty() && !has_failed_write && seen_ == Time::never()
+            ? fmt::format(", which usually follows within {},", for_people(std::max(*usual_time_, 1_ms)))
+            : "";
+    const std::string result =
+        seen_ != Time::never()
+            ? fmt::format("its result was in {} at {} but not at the end", output, time_text(seen_))
+            : fmt::format("its result{} is not in {}", usually, output.empty() ? "the output" : output);
+    const std::string again = delivery_.of_call ? "" : ", and it was never delivered again";
+    if (context.empty())
+      narrative_.say(result + again);
+    else
+      narrative_.say(fmt::format("{}; {}{}", context, result, again),
+                     context.starts_with("the ") || context.starts_with("a "));
+  }
+
+  /// Whether the caller got its reply before a service that usually gets the input had sent anything after it.
+  bool has_replied_early() const {
+    if (!delivery_.of_call || acknowledgement_ == nullptr) return false;
+    bool uses_service = missing_ != nullptr && missing_->inferred;
+    for (const PathStep* write : handling_.writes) {
+      if (!write->is_inferred() || (missing_ != nullptr && write->place != missing_->place)) continue;
+      uses_service = true;
+      if (trouble_of(*write).empty() && write->reply->at <= acknowledgement_->at) return false;
+    }
+    return uses_service;
+  }
+
+  Account conclude(const PathStep* failed_write, bool ended, bool handed_over) {
+    const auto finish = [&](const char* title, Departure departure = Departure::kOther) {
+      return narrative_.finish(title, delivery_.node, departure);
+    };
+    const bool acknowledged = acknowledgement_ != nullptr && !acknowledgement_->is_inferred() && !around_.runs_job();
+    if (seen_ != Time::never()) return finish("A result disappeared after it had been written");
+    if (has_replied_early())
+      return finish("A request was answered before a service had confirmed its write", Departure::kUnconfirmedWrite);
+    if (failed_write != nullptr)
+      return finish(acknowledged ? "An input was acknowledged although the write of its result did not succeed"
+                                 : "The write of a result did not succeed, and its input never came again");
+    if (ended && delivery_.is_inferred() && !delivery_.of_call)
+      return finish("A consumer ended between taking an input and writing its result", Departure::kConsumerEnded);
+    if (ended)
+      return finish(acknowledged ? "A process acknowledged an input, and ended without its result"
+                                 : "A process ended without the result of an input, which never came again");
+    if (handed_over) return finish("A process acknowledged an input without a result, and gave up its partition");
+    return finish(acknowledged ? "An input was acknowledged without a result"
+                               : "An input was delivered without a result");
+  }
+
+  const DamageCase& damage_;
+  const Surroundings& around_ = damage_.around();
+  const std::vector<Handling>& handlings_;
+  const Handling& handling_;
+  const UsualStep* missing_;
+  const PathStep& delivery_ = *handling_.delivery;
+  const PathStep* acknowledgement_ = handling_.acknowledgement();
+  std::string input_name_ = place_text(around_.record().input[damage_.input()]);
+  std::optional<Duration> usual_time_ = damage_.usual().time_to_result(damage_.result.output);
+  Time seen_ = damage_.accounts.seen_before_loss(damage_.result);
+  TimeSpan work_ = period_of_work();
+  Narrative narrative_;
+};
+
+/// Of the last handling of each role, the latest one whose process ended, or else the latest of all.
+const Handling& last_handling_of(const DamageCase& damage, const std::vector<Handling>& handlings) {
+  const Surroundings& around = damage.around();
+  std::vector<std::string_view> roles;
+  for (auto each = handlings.rbegin(); each != handlings.rend(); ++each) {
+    if (std::ranges::count(roles, around.role(each->process().node)) != 0) continue;
+    roles.emplace_back(around.role(each->process().node));
+    const ProcessEvent* const end = around.end_of(each->process());
+    const bool is_source = each->delivery->place != handlings.back().delivery->place;
+    if (end != nullptr && end->at <= each->delivery->at + kLatestRelatedEnd && !is_source) return *each;
+  }
+  return handlings.back();
+}
+
+}  // namespace
+
+Account account_of_loss(const DamageCase& damage) {
+  const std::vector<Handling> handlings = handlings_of_lost(damage);
+  const LastHolder holder = holder_without_write(damage, handlings);
+  if (holder.handling == nullptr || damage.accounts.seen_before_loss(damage.result) != Time::never())
+    if (std::optional<Account> lost = account_of_service_loss(damage, handlings)) return std::move(*lost);
+  if (holder.handling != nullptr) return LossAccount(damage, handlings, holder).tell();
+  if (const UsualStep* const delivery = missing_delivery(damage.accounts, damage.input()))
+    return account_of_undelivered(damage.accounts, damage.input(), *delivery);
+  if (handlings.empty()) return {};
+  return LossAccount(damage, handlings, {&last_handling_of(damage, handlings)}).tell();
+}
+
+}  // namespace wavetank::real

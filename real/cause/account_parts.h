@@ -1,0 +1,41 @@
+// The account of each kind of damage. Each returns an empty one if the record does not show the path.
+#pragma once
+
+#include <optional>
+#include <vector>
+
+#include "real/cause/account.h"
+
+namespace wavetank::real {
+
+/// One damaged result, with what its account rests on.
+struct DamageCase {
+  const Accounts& accounts;
+  const DamagedResult& result;
+  std::vector<const PathStep*> carriers;
+
+  const Paths& paths() const { return accounts.paths(); }
+  const Surroundings& around() const { return paths().around(); }
+  /// These need a result with an input.
+  size_t input() const { return result.inputs.front(); }
+  const UsualPath& usual() const { return accounts.usual_path(input()); }
+};
+
+/// These four are for a result that names its input.
+Account account_of_loss(const DamageCase& damage);
+/// Nothing unless a service had answered its write, and then failed.
+std::optional<Account> account_of_service_loss(const DamageCase& damage, const std::vector<Handling>& handlings);
+/// Nothing unless the input was delivered or written more often than usual.
+std::optional<Account> account_of_repetition(const DamageCase& damage);
+Account account_of_reordering(const Accounts& accounts, const ResultPair& pair);
+
+/// For a wrong value, and for any result that sums up several inputs.
+Account account_of_value(const DamageCase& damage);
+Account account_of_stall(const Accounts& accounts, const Obstacle& obstacle);
+
+/// The first usual delivery that an input lacks; null if it has them all.
+const UsualStep* missing_delivery(const Accounts& accounts, size_t input);
+/// Tells that an input never got this delivery, and what its consumer got instead.
+Account account_of_undelivered(const Accounts& accounts, size_t input, const UsualStep& delivery);
+
+}  // namespace wavetank::real

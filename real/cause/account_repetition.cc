@@ -1,0 +1,244 @@
+// An input that was delivered or written more often than usual, and a result that came too late for its order.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+
+#include "real/cause/account_parts.h"
+#include "real/cause/narrative.h"
+#include "real/cause/story.h"
+
+namespace wavetank::real {
+namespace {
+
+/// A process can still act on what it held before a pause this long after it.
+constexpr Duration kAfterPause = 10_s;
+
+struct HandledWrite {
+  const Handling* handling = nullptr;
+  const PathStep* write = nullptr;  ///< null: no message shows it
+};
+
+struct Repetition {
+  HandledWrite first;
+  HandledWrite second;
+};
+
+bool is_other_output(const DamageCase& damage, const PathStep& write) {
+  const Record& record = damage.paths().record();
+  return write.place != damage.result.output && record.stream(write.place, false) != nullptr &&
+         std::ranges::count(record.hops, write.place, &Stream::name) == 0 && !write.is_inferred();
+}
+
+/// The first write beyond the usual number for its role and place.
+std::optional<Repetition> repeated_write(const DamageCase& damage, const std::vector<Handling>& handlings) {
+  std::map<std::pair<std::string_view, std::string_view>, std::vector<HandledWrite>> by_place;
+  for (const Handling& handling : handlings)
+    for (const PathStep* write : handling.writes) {
+      const bool carries = std::ranges::count(damage.carriers, write) != 0;
+      const bool is_other_result = write->place == damage.result.output && damage.carriers.size() > 1 && !carries;
+      if (write->outcome != InputStep::Outcome::kFailed && !is_other_result && !is_other_output(damage, *write) &&
+          !(write->is_inferred() && write->place == handling.delivery->place))
+        by_place[{damage.around().role(write->node), write->place}].push_back({&handling, write});
+    }
+  std::optional<Repetition> earliest;
+  for (const auto& [place, writes] : by_place) {
+    const UsualStep* const usual = damage.usual().step_like(*writes.front().write);
+    const bool exact = place.second == damage.result.output && damage.carriers.size() > 1;
+    const size_t times = usual == nullptr || exact ? 1 : usual->times;
+    if (writes.size() <= times) continue;
+    const auto other = std::ranges::find_if(
+        writes, [&](const HandledWrite& each) { return each.handling != writes.front().handling; });
+    Repetition found{writes[times - 1], writes[times]};
+    if (other != writes.end()) found = {*std::prev(other), *other};
+    if (!earliest || found.second.write->at < earliest->second.write->at) earliest = found;
+  }
+  return earliest;
+}
+
+/// The last delivery, and the one before it from the same source to the same role.
+std::optional<Repetition> repeated_delivery(const DamageCase& damage, const std::vector<Handling>& handlings) {
+  for (auto second = handlings.rbegin(); second != handlings.rend(); ++second) {
+    const auto is_alike = [&](const Handling& each) {
+      return each.delivery->place == second->delivery->place &&
+             damage.around().role(each.process().node) == damage.around().role(second->process().node);
+    };
+    const UsualStep* const usual = damage.usual().step_like(*second->delivery);
+    const auto first = std::find_if(std::next(second), handlings.rend(), is_alike);
+    if (first == handlings.rend() ||
+        (usual != nullptr && static_cast<size_t>(std::ranges::count_if(handlings, is_alike)) <= usual->times))
+      continue;
+    const auto last_write = [](const Handling& each) { return each.writes.empty() ? nullptr : each.writes.back(); };
+    return Repetition{{&*first, last_write(*first)}, {&*second, last_write(*second)}};
+  }
+  return std::nullopt;
+}
+
+class RepetitionAccount {
+ public:
+  RepetitionAccount(const DamageCase& damage, const Repetition& repetition)
+      : damage_(damage), first_(repetition.first), second_(repetition.second) {}
+
+  Account tell() {
+    if (first_.handling == second_.handling) return tell_second_write();
+    const bool overlaps = first_.write != nullptr && second_.write != nullptr && first_.write->at > again_.at &&
+                          first_.write->by != second_.write->by;
+    return overlaps ? tell_two_holders() : tell_second_delivery();
+  }
+
+ private:
+  std::string consequence() const {
+    const DamagedResult& result = damage_.result;
+    if (!result.idempotency_key.empty())
+      return fmt::format("; the calls had different values of `{}`", result.idempotency_key);
+    if (result.kind != DamagedResult::Kind::kDuplicated)
+      return fmt::format("; its result in {} is wrong", result.output);
+    const bool evident = second_.write != nullptr && second_.write->place == result.output;
+    return evident ? "" : fmt::format("; its result is duplicated in {}", result.output);
+  }
+
+  /// A path does not show the copies that Wavetank itself has sent.
+  bool may_be_sent_twice() const {
+    return std::ranges::count(around_.record().faults.ledger, "duplicate", &faults::LedgerEntry::kind) != 0;
+  }
+
+  Account tell_second_write() {
+    const PathStep& write = *first_.write;
+    narrative_.tell_writes({&write});
+    narrative_.tell_pause(around_.pause_in(write.node, {write.at, second_.write->at}));
+    narrative_.say(fmt::format("{} {}", name_, narrative_.delivered(*first_.handling->delivery)));
+    narrative_.show(*second_.write);
+    narrative_.decide(*second_.write);
+    narrative_.say(
+        fmt::format("{}, {} {} again {} later{}",
+                    may_be_sent_twice() ? "The scenario sends some inputs twice" : "Without another delivery",
+                    (may_be_sent_twice() ? "and " : "") + around_.name(second_.write->node),
+                    write.is_inferred() ? "sent it there" : "wrote the result",
+                    for_people(second_.write->at - write.at), consequence()));
+    const bool resent = write.is_inferred() && !trouble_of(write).empty() && is_copy();
+    return narrative_.finish("A write was repeated", write.node, resent ? Departure::kResent : Departure::kOther);
+  }
+
+  Account tell_two_holders() {
+    const PathStep& earlier = *first_.handling->delivery;
+    const Time last = std::max(first_.write->at, second_.write->at);
+    const Downtime* pause = around_.pause_in(earlier.node, {earlier.at, first_.write->at});
+    const bool was_overtaken = pause != nullptr;
+    for (const PathStep* delivery : {&earlier, &again_})
+      if (pause == nullptr) pause = around_.pause_in(delivery->node, {delivery->at - kAfterPause, last});
+    for (const PathStep* step : {&earlier, &again_, first_.write, second_.write}) narrative_.show(*step);
+    const std::string& old_name = around_.name(earlier.node);
+    const std::string& new_name = around_.name(again_.node);
+    narrative_.say(fmt::format("{} was delivered to {} and then to {}{}", name_, old_name, new_name,
+                               pause != nullptr ? "; " + narrative_.downtime(*pause) : ""));
+    const std::string wrote = first_.write->is_inferred() ? "sent it to " + around_.name(first_.write->server)
+                                                          : "wrote its result to " + first_.write->place;
+    const bool is_first_stale = pause == nullptr || pause->began->node == earlier.node;
+    narrative_.decide(is_first_stale ? *first_.write : *second_.write);
+    narrative_.say(was_overtaken ? fmt::format("{} {} after {} had taken over, and so did {}{}", old_name, wrote,
+                                               new_name, new_name, consequence())
+                                 : fmt::format("Both held it at the same time, and each {}{}", wrote, consequence()),
+                   false);
+    return narrative_.finish("Two processes held the same input, and both wrote it",
+                             is_first_stale ? earlier.node : again_.node, redelivery());
+  }
+
+  void tell_first_handling() {
+    Handling until_again = *first_.handling;
+    std::erase_if(until_again.acknowledgements, [&](const PathStep* each) { return each->at > again_.at; });
+    const PathStep& delivery = *until_again.delivery;
+    if (first_.write != nullptr) narrative_.tell_writes({first_.write});
+    narrative_.tell_acknowledgement(until_again);
+    narrative_.tell_pause(around_.pause_in(delivery.node, {delivery.at, again_.at}));
+    if (const ProcessEvent* const end = around_.end_of(delivery.by); end != nullptr && end->at <= again_.at)
+      narrative_.tell_end(end);
+    const auto acknowledges = [&](const PathStep* each) {
+      return each->kind == InputStep::Kind::kAcknowledge && each->place == delivery.place && each->at <= again_.at &&
+             around_.role(each->node) == around_.role(delivery.node);
+    };
+    if (!around_.runs_job() && !delivery.is_inferred() && !delivery.of_call &&
+        std::ranges::none_of(damage_.paths().of(damage_.input()), acknowledges))
+      narrative_.tell(again_.at, "had not acknowledged it by " + time_text(again_.at));
+    narrative_.say(fmt::format("{} {}", name_, narrative_.delivered(delivery)));
+  }
+
+  Account tell_second_delivery() {
+    const PathStep& earlier = *first_.handling->delivery;
+    tell_first_handling();
+    const JobStep* const restart = around_.last_job_step(JobStep::Kind::kRestart, {earlier.at, again_.at});
+    std::string before = restart != nullptr ? narrative_.job_did(*restart) : "";
+    if (before.empty() && again_.is_inferred()) before = narrative_.hindrance(earlier.by, {earlier.at, again_.at});
+    if (second_.write != nullptr) narrative_.tell_writes({second_.write});
+    narrative_.decide(second_.write != nullptr ? *second_.write : again_);
+    narrative_.say(fmt::format("{}it {}{}", before.empty() ? "" : before + ", and ",
+                               narrative_.delivered(again_, " again"), consequence()),
+                   before.empty() || before.starts_with("the ") || before.starts_with("a "));
+    return narrative_.finish(is_copy() ? "An input was delivered again, and its result was written again"
+                                       : "An input was delivered again, and its result is wrong",
+                             earlier.node, redelivery());
+  }
+
+  bool is_copy() const { return damage_.result.kind == DamagedResult::Kind::kDuplicated; }
+  Departure redelivery() const {
+    return again_.is_inferred() && !again_.of_call && is_copy() ? Departure::kRedelivered : Departure::kOther;
+  }
+
+  const DamageCase& damage_;
+  const Surroundings& around_ = damage_.around();
+  HandledWrite first_;
+  HandledWrite second_;
+  const PathStep& again_ = *second_.handling->delivery;
+  std::string name_ = place_text(around_.record().input[damage_.input()]);
+  Narrative narrative_{damage_.paths(), name_};
+};
+
+/// The handling that first wrote a result to its partition.
+HandledWrite first_write_of(const std::vector<Handling>& handlings, const TracedResult& result) {
+  for (const Handling& handling : handlings)
+    for (const PathStep* write : handling.writes)
+      if (write->partition == result.output) return {&handling, write};
+  return {};
+}
+
+}  // namespace
+
+std::optional<Account> account_of_repetition(const DamageCase& damage) {
+  const std::vector<Handling> handlings = damage.paths().handlings(damage.input(), damage.carriers);
+  std::optional<Repetition> repetition = repeated_write(damage, handlings);
+  if (!repetition) repetition = repeated_delivery(damage, handlings);
+  if (!repetition) return std::nullopt;
+  return RepetitionAccount(damage, *repetition).tell();
+}
+
+Account account_of_reordering(const Accounts& accounts, const ResultPair& pair) {
+  const Paths& paths = accounts.paths();
+  const std::vector<Handling> late_handlings = paths.handlings(pair.second.input);
+  const std::vector<Handling> early_handlings = paths.handlings(pair.first.input);
+  const HandledWrite late = first_write_of(late_handlings, pair.second);
+  const HandledWrite early = first_write_of(early_handlings, pair.first);
+  if (late.write == nullptr || early.write == nullptr) return {};
+  const std::string name = place_text(paths.record().input[pair.second.input]);
+  const std::string other = place_text(paths.record().input[pair.first.input]);
+  const std::string partition = partition_name(pair.second.output);
+  Narrative narrative(paths, name);
+  const PathStep& delivery = *late.handling->delivery;
+  narrative.tell_pause(paths.around().pause_in(delivery.node, {delivery.at, late.write->at}));
+  narrative.show(*late.write);
+  narrative.show(*early.write);
+  narrative.decide(*early.write);
+  const Time stored = late.write->at + late.write->message->delay;
+  const std::string writer = paths.around().name(early.write->node);
+  narrative.tell(stored,
+                 late.write == early.write
+                     ? fmt::format("put its result behind that of the later {} in one write", other)
+                     : fmt::format("got its result into {} only at {}, behind the one that {} wrote for the later {}",
+                                   partition, time_text(stored), writer, other));
+  const PathStep& first_delivery = *late_handlings.front().delivery;
+  const bool again = &first_delivery != &delivery && first_delivery.place == delivery.place;
+  narrative.say(fmt::format("{} {}", name, narrative.delivered(delivery, again ? " again" : "")));
+  const std::string hindrance = narrative.hindrance(late.write->by, {first_delivery.at, stored});
+  if (!hindrance.empty()) narrative.say("Before that, " + hindrance);
+  return narrative.finish("The result of a later input was written first", late.write->node);
+}
+
+}  // namespace wavetank::real

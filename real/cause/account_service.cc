@@ -1,0 +1,166 @@
+// A loss that is a service's own: it had answered the write, and then it failed.
+//
+// A reply is not parsed, so it could be an error, or precede a commit. The service is therefore blamed only if the
+// result had been visible, or if the write went exactly as those of undamaged inputs and was complete before the fault.
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "real/cause/account_parts.h"
+#include "real/cause/narrative.h"
+#include "real/cause/story.h"
+
+namespace wavetank::real {
+namespace {
+
+/// A stored result would have been seen within this time beyond twice its usual one.
+constexpr Duration kLongestUnseen = 2_s;
+
+class ServiceLoss {
+ public:
+  ServiceLoss(const DamageCase& damage, const std::vector<Handling>& handlings) : damage_(damage) {
+    if (handlings.empty()) return;
+    handling_ = &handlings.back();
+    for (const PathStep* write : handling_->writes)
+      if (write->is_inferred() && !around_.is_program(write->server) && !is_endpoint(around_.record(), write->server) &&
+          write->place != handling_->delivery->place && (queue_ == nullptr || write->place == queue_->place))
+        write_ = write;
+  }
+
+  std::optional<Account> tell() {
+    if (handling_ == nullptr) return std::nullopt;
+    const bool was_seen = seen_ != Time::never();
+    if (!was_seen && !is_answered_as_usual()) return std::nullopt;
+    // The output is polled, so a result can be older than its sighting.
+    failure_ = failure_after(write_ != nullptr ? std::min(write_->answered, seen_) : handling_->delivery->at);
+    const faults::LedgerEntry* const isolation = failure_ == nullptr && was_seen ? isolation_of_member() : nullptr;
+    if (failure_ == nullptr && isolation == nullptr) return std::nullopt;
+    if (!was_seen && !was_complete_before(failure_->at)) return std::nullopt;
+    if (write_ != nullptr) narrative_.tell_writes({write_});
+    if (write_ != nullptr && write_->answered != Time::never()) narrative_.tell(write_->answered, "got a reply");
+    narrative_.tell_acknowledgement(*handling_);
+    narrative_.say(fmt::format("{} {}", name_, narrative_.delivered(*handling_->delivery)));
+    if (failure_ != nullptr) return conclude(failure_->node, failure_->at, narrative_.node_did(*failure_));
+    narrative_.note(isolation->start, write_->server, "is hit by the fault " + isolation->id);
+    return conclude(write_->server, isolation->start,
+                    fmt::format("{} was hit by the fault `{}`", around_.name(write_->server), isolation->id));
+  }
+
+ private:
+  /// A publish without a confirm is not, even if a heartbeat happened to follow it.
+  bool is_answered_as_usual() const {
+    const UsualStep* const usual = write_ != nullptr ? damage_.usual().step_like(*write_) : nullptr;
+    if (usual == nullptr || !usual->answered || !write_->may_have_effect() || write_->answered == Time::never())
+      return false;
+    const TimeSpan writing{handling_->delivery->at, write_->answered};
+    return Narrative(damage_.paths(), "").hindrance(write_->by, writing).empty();
+  }
+
+  /// A power failure that lost a change of that time, or else the first end of a member of the service.
+  const ProcessEvent* failure_after(Time written) const {
+    const ProcessEvent* first = nullptr;
+    for (const Downtime& down : around_.downtimes()) {
+      const NodeId node = down.began->node;
+      if (down.is_pause() || down.began->at < written || !may_hold_it(node)) continue;
+      if (around_.loss_at(*down.began) != nullptr && (write_ == nullptr || node == write_->server)) return down.began;
+      if (first == nullptr) first = down.began;
+    }
+    return first;
+  }
+
+  /// If no message shows the id, a result that disappeared was in a service that its process has called.
+  bool may_hold_it(NodeId node) const {
+    if (write_ != nullptr) return around_.role(node) == write_->place;
+    return !around_.is_program(node) && !is_endpoint(around_.record(), node) &&
+           std::ranges::any_of(around_.requests_of(handling_->process(), {handling_->delivery->at, seen_}),
+                               [&](const Exchange* each) { return each->server == node && each->api == kServiceApi; });
+  }
+
+  /// A member that is paused or cut off can be replaced by one that lacks its last writes.
+  const faults::LedgerEntry* isolation_of_member() const {
+    const Record& record = around_.record();
+    if (write_ == nullptr || std::ranges::count(record.header.nodes, write_->place, &RecordedNode::role) < 2 ||
+        around_.end_of(handling_->process()) != nullptr)
+      return nullptr;
+    for (const faults::LedgerEntry& fault : record.faults.ledger)
+      if (fault.started && fault.end >= write_->at &&
+          fault.what.find(around_.name(write_->server)) != std::string::npos)
+        return &fault;
+    return nullptr;
+  }
+
+  /// Whether a request without an id, such as a commit, followed a write on its connection and got a reply in time.
+  bool has_sequel(const PathStep& write, Time until) const {
+    return std::ranges::any_of(around_.requests_of(write.by, {write.at, until}), [&](const Exchange* each) {
+      const Exchange* const reply = around_.reply_to(*each);
+      return each->connection == write.message->connection && each->inputs.empty() &&
+             trouble_of(*each, reply).empty() && reply->at <= until;
+    });
+  }
+
+  bool was_complete_before(Time failure) const {
+    const PathStep* const acknowledgement = handling_->acknowledgement();
+    if (acknowledgement != nullptr && acknowledgement->at > failure) return false;
+    if (around_.death_of(write_->by) < failure) return false;
+    const Duration usual_time = damage_.usual().time_to_result(damage_.result.output).value_or(0_s);
+    if (queue_ == nullptr && failure > write_->answered + usual_time * 2 + kLongestUnseen) return false;
+    if (has_sequel(*write_, failure)) return true;
+    const auto first = std::ranges::find_if(damage_.paths().writes_of(write_->by), [&](const PathStep* each) {
+      return each->message->connection == write_->message->connection;
+    });
+    return !has_sequel(**first, failure);
+  }
+
+  /// A queue that kept its files may still have the input, and its consumer may have skipped it.
+  bool is_proven(NodeId node) const {
+    const Record& record = around_.record();
+    if (queue_ == nullptr) return true;
+    const DiskEvent* const loss = around_.loss_at(*failure_);
+    if (loss != nullptr) return true;
+    return !record.header.digest.empty() && std::ranges::none_of(record.disks, [&](const DiskEvent& each) {
+      return around_.role(each.node) == around_.role(node) && each.at <= failure_->at;
+    });
+  }
+
+  Account conclude(NodeId node, Time at, const std::string& failure) {
+    const std::string& output = damage_.result.output;
+    const std::string& service = around_.role(node);
+    narrative_.decide(at);
+    narrative_.say(fmt::format("{}, and {}", failure,
+                               seen_ != Time::never() ? fmt::format("the result, which had been in {} at {}, is gone",
+                                                                    output, time_text(seen_))
+                               : queue_ != nullptr    ? "never delivered it"
+                                                      : fmt::format("the result is not in {}", output)),
+                   false);
+    const NodeId writer = handling_->process().node;
+    if (!is_proven(node))
+      return narrative_.finish(
+          fmt::format("The service {} never delivered an input that it took before a restart", service), writer,
+          Departure::kNotDeliveredAfterRestart);
+    const bool power = failure_ != nullptr && around_.loss_at(*failure_) != nullptr;
+    Account account = narrative_.finish(
+        fmt::format("The service {} lost a write that it had answered{}", service, power ? ", in a power failure" : ""),
+        writer, power ? Departure::kServiceLostPower : Departure::kServiceForgot);
+    account.service = service;
+    return account;
+  }
+
+  const DamageCase& damage_;
+  const Surroundings& around_ = damage_.around();
+  std::string name_ = place_text(around_.record().input[damage_.input()]);
+  Time seen_ = damage_.accounts.seen_before_loss(damage_.result);
+  /// The delivery that should have followed the write; null if the service is the output.
+  const UsualStep* queue_ = seen_ == Time::never() ? missing_delivery(damage_.accounts, damage_.input()) : nullptr;
+  const Handling* handling_ = nullptr;
+  const PathStep* write_ = nullptr;
+  const ProcessEvent* failure_ = nullptr;
+  Narrative narrative_{damage_.paths(), name_};
+};
+
+}  // namespace
+
+std::optional<Account> account_of_service_loss(const DamageCase& damage, const std::vector<Handling>& handlings) {
+  return ServiceLoss(damage, handlings).tell();
+}
+
+}  // namespace wavetank::real

@@ -1,0 +1,206 @@
+// A stall: what became of the first input that waits, and what the stuck process last did.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+
+#include "real/cause/account_parts.h"
+#include "real/cause/narrative.h"
+#include "real/cause/story.h"
+
+namespace wavetank::real {
+namespace {
+
+constexpr size_t kMostNamedRequests = 3;
+
+class StallAccount {
+ public:
+  StallAccount(const Accounts& accounts, const Obstacle& obstacle)
+      : accounts_(accounts), node_(obstacle.node < record_.header.nodes.size() ? obstacle.node : kNoNode) {}
+
+  Account tell() {
+    const bool waits = tell_waiting_input();
+    const char* const title = around_.runs_job() ? tell_job() : node_ != kNoNode ? tell_process() : nullptr;
+    if (title == nullptr && !waits) return {};
+    return narrative_.finish(title != nullptr ? title : "An input is still waiting", node_);
+  }
+
+ private:
+  /// Null if the input has taken each usual delivery and each usual acknowledgement that is certain.
+  const UsualStep* first_step_lacking(size_t input) const {
+    for (const UsualStep& usual : accounts_.usual_path(input).steps()) {
+      const bool counts = usual.kind == InputStep::Kind::kDeliver ||
+                          (usual.kind == InputStep::Kind::kAcknowledge && !usual.inferred && !around_.runs_job());
+      const auto takes_it = [&](const PathStep* step) {
+        return usual.matches(*step, around_) && step->may_have_effect();
+      };
+      if (counts && std::ranges::none_of(paths_.of(input), takes_it)) return &usual;
+    }
+    return nullptr;
+  }
+
+  /// A request that has failed does not wait.
+  bool tell_waiting_input() {
+    for (size_t input = 0; input < record_.input.size(); ++input) {
+      const InputEntry& entry = record_.input[input];
+      const UsualStep* const lacking = first_step_lacking(input);
+      if (lacking == nullptr || (entry.request ? !entry.error.empty() : entry.offset < 0)) continue;
+      const std::string name = place_text(entry);
+      narrative_.rename_subject(name);
+      const std::vector<Handling> handlings = paths_.handlings(input);
+      const auto last = std::find_if(handlings.rbegin(), handlings.rend(), [&](const Handling& each) {
+        return each.delivery->place == lacking->place && around_.role(each.process().node) == lacking->role;
+      });
+      if (last == handlings.rend()) {
+        narrative_.say(fmt::format("{}, sent at {}, was never delivered to {}", name, time_text(entry.sent),
+                                   lacking->role == "worker" ? "a worker" : lacking->role));
+        return true;
+      }
+      if (node_ == kNoNode) node_ = last->process().node;
+      narrative_.show(*last->delivery);
+      narrative_.say(fmt::format("{} was last delivered to {} at {}, and never acknowledged", name,
+                                 around_.name(last->process().node), time_text(last->delivery->at)));
+      return true;
+    }
+    return false;
+  }
+
+  const char* tell_job() {
+    const JobStep* const failure = around_.last_job_step(JobStep::Kind::kFailure, {});
+    const JobStep* const restart = around_.last_job_step(JobStep::Kind::kRestart, {});
+    const JobStep* const checkpoint = around_.last_job_step(JobStep::Kind::kCheckpoint, {});
+    const JobStep* last = nullptr;
+    for (const JobStep* each : {failure, restart, checkpoint})
+      if (each != nullptr && (last == nullptr || each->at > last->at)) last = each;
+    if (last == nullptr) return nullptr;
+    std::string text = narrative_.job_did(*last);
+    if (last == restart && failure != nullptr) text = narrative_.job_did(*failure) + ", and " + text;
+    narrative_.decide(last->at);
+    narrative_.say(fmt::format("{}, and completed no checkpoint in the remaining {}", text, remaining_since(last->at)));
+    return last == checkpoint ? "The job stopped completing checkpoints" : "The job did not recover";
+  }
+
+  std::string remaining_since(Time at) const { return for_people(std::max(record_.ending.ended, at) - at); }
+
+  /// The name of a parsed request, or "message to db-1".
+  std::string kind_of(const Exchange& request) const {
+    return request.api == kServiceApi ? "message to " + around_.name(request.server) : request.api;
+  }
+
+  const char* tell_process() {
+    if (tell_exits()) return "A process keeps exiting";
+    const Incarnation process = around_.process_at(node_, Time::never());
+    if (const ProcessEvent* const end = around_.end_of(process)) {
+      narrative_.say(narrative_.node_did(*end) + ", and was not started again", false);
+      narrative_.decide(end->at);
+      return "A process ended, and nothing took its place";
+    }
+    const std::span<const Exchange* const> requests = around_.requests_of(process);
+    if (requests.empty()) return tell_silent_start(process);
+    // What it sends in the second half of the wait, it keeps sending.
+    const Time healed = std::min(record_.ending.healed, record_.ending.ended);
+    const Time lately = healed + (record_.ending.ended - healed) / 2;
+    std::map<std::string, const Exchange*> last_of_kind;
+    for (const Exchange* request : requests) last_of_kind[kind_of(*request)] = request;
+    std::vector<std::string> still;
+    const Exchange* stopped = nullptr;
+    for (const auto& [kind, request] : last_of_kind)
+      if (request->at >= lately)
+        still.push_back(kind);
+      else if (stopped == nullptr || rank_of(*request) > rank_of(*stopped))
+        stopped = request;
+    narrative_.note(record_.ending.ended, node_, still.empty() ? "is silent" : "still makes no progress");
+    narrative_.decide(record_.ending.ended);
+    if (tell_lost_server(process)) return "A process did not return to its server after an outage";
+    if (stopped == nullptr ||
+        (still.size() > kMostNamedRequests && trouble_of(*stopped, around_.reply_to(*stopped)).empty())) {
+      narrative_.say(fmt::format("{} kept sending requests until the end", around_.name(node_)), false);
+      return "A process keeps running without catching up";
+    }
+    return tell_last_request(*stopped, still, record_.ending.ended - lately);
+  }
+
+  /// A request that failed and was never repeated says more than a later one. One that only got no reply says less,
+  /// because a client that closes its connection leaves such requests behind.
+  std::pair<bool, Time> rank_of(const Exchange& request) const {
+    const Exchange* const reply = around_.reply_to(request);
+    const bool failed = request.treatment == Treatment::kDropped || (reply != nullptr && reply->any_error() != 0);
+    return {failed && request.at >= record_.first_fault() - 1_s, request.at};
+  }
+
+  const char* tell_last_request(const Exchange& request, const std::vector<std::string>& still, Duration lately) {
+    const std::string trouble = trouble_of(request, around_.reply_to(request));
+    narrative_.show(request, request.api == kServiceApi ? "message" : request.api);
+    const std::string outage = narrative_.hindrance(around_.client_of(request), {request.at, request.at + 1_s});
+    const std::string since =
+        still.empty() ? fmt::format("it sent nothing in the last {}",
+                                    remaining_since(around_.requests_of(around_.client_of(request)).back()->at))
+        : still.size() > kMostNamedRequests
+            ? "it never sent another"
+            : fmt::format("in the last {} it sent only {}", for_people(lately), joined_clauses(still));
+    narrative_.say(fmt::format("The last {} of {}, at {}, {}{}, and {}", kind_of(request), around_.name(node_),
+                               time_text(request.at), trouble.empty() ? "was answered" : trouble,
+                               outage.empty() || outage.starts_with("a ") ? "" : " (" + outage + ")", since));
+    if (rank_of(request).first) return "A request failed, and its process never repeated it";
+    return still.empty() ? "A process fell silent" : "A process stopped working, but keeps its connections alive";
+  }
+
+  /// A server that the process used until it went down, and not since it came back.
+  bool tell_lost_server(Incarnation process) {
+    constexpr Duration kLongestIdleTime = 5_s;
+    for (const Downtime& down : around_.downtimes()) {
+      const NodeId server = down.began->node;
+      const auto calls_it = [&](const Exchange* each) { return each->server == server; };
+      const auto calls_its_role = [&](const Exchange* each) {
+        return around_.role(each->server) == around_.role(server);
+      };
+      if (down.ended == nullptr || down.is_pause() ||
+          std::ranges::none_of(around_.requests_of(process, {down.began->at - kLongestIdleTime, down.began->at}),
+                               calls_it) ||
+          std::ranges::any_of(around_.requests_of(process, {down.until()}), calls_its_role))
+        continue;
+      narrative_.say(fmt::format("{}, and {} sent it nothing in the {} after its return", narrative_.downtime(down),
+                                 around_.name(node_), remaining_since(down.until())),
+                     false);
+      return true;
+    }
+    return false;
+  }
+
+  const char* tell_silent_start(Incarnation process) {
+    const ProcessEvent* const end = process.number > 0 ? around_.end_of({node_, process.number - 1}) : nullptr;
+    if (end == nullptr) return nullptr;
+    narrative_.say(narrative_.node_did(*end) + ", and its new process has sent no request", false);
+    narrative_.note(record_.ending.ended, node_, "is silent");
+    narrative_.decide(record_.ending.ended);
+    return "A restarted process never began to work";
+  }
+
+  bool tell_exits() {
+    std::vector<const ProcessEvent*> exits;
+    for (const ProcessEvent& event : record_.events)
+      if (event.node == node_ && event.kind == ProcessEvent::Kind::kExited && event.at >= record_.ending.healed)
+        exits.push_back(&event);
+    if (exits.size() < 2) return false;
+    narrative_.say(fmt::format("{}, as the last of {} exits since the faults ended", narrative_.node_did(*exits.back()),
+                               exits.size()),
+                   false);
+    narrative_.decide(exits.back()->at);
+    return true;
+  }
+
+  const Accounts& accounts_;
+  const Paths& paths_ = accounts_.paths();
+  const Surroundings& around_ = paths_.around();
+  const Record& record_ = paths_.record();
+  NodeId node_;
+  Narrative narrative_{paths_, ""};
+};
+
+}  // namespace
+
+Account account_of_stall(const Accounts& accounts, const Obstacle& obstacle) {
+  return StallAccount(accounts, obstacle).tell();
+}
+
+}  // namespace wavetank::real

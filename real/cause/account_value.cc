@@ -1,0 +1,318 @@
+// A wrong value or a damaged aggregate. No message shows state, so the account tells where its inputs changed hands.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <numeric>
+
+#include "env/counted.h"
+#include "real/cause/account_parts.h"
+#include "real/cause/narrative.h"
+#include "real/cause/story.h"
+
+namespace wavetank::real {
+namespace {
+
+/// A process stopped getting the inputs of a source.
+struct ChangeOfHands {
+  Time at;
+  const PathStep* last = nullptr;     ///< its last delivery
+  const ProcessEvent* end = nullptr;  ///< null: it kept running
+  const PathStep* next = nullptr;     ///< the first delivery to its successor; null: there was none
+};
+
+/// "none", "all" or the number.
+std::string share_text(size_t part, size_t whole = SIZE_MAX) {
+  return part == 0 ? "none" : part == whole ? "all" : std::to_string(part);
+}
+
+class ValueAccount {
+ public:
+  explicit ValueAccount(const DamageCase& damage) : damage_(damage), inputs_(damage.result.inputs) {
+    if (inputs_.empty()) {
+      inputs_.resize(paths_.record().input.size());
+      std::iota(inputs_.begin(), inputs_.end(), 0);
+    }
+    for (const StoredRecord& each : result_.found) written_ = std::min(written_, each.written);
+    if (result_.kind == DamagedResult::Kind::kDuplicated && !result_.found.empty())
+      written_ = result_.found.back().written;
+    if (result_.kind == DamagedResult::Kind::kLost) written_ = Time::never();
+    for (const size_t input : inputs_)
+      for (const PathStep* step : paths_.of(input))
+        if (step->kind == InputStep::Kind::kDeliver && step->may_have_effect() && step->at <= written_)
+          deliveries_.emplace_back(step, input);
+    std::ranges::stable_sort(deliveries_, {}, [](const Delivery& each) { return each.first->at; });
+  }
+
+  Account tell() {
+    if (result_.kind == DamagedResult::Kind::kLost && !damage_.carriers.empty()) return tell_lost_write();
+    if (result_.kind == DamagedResult::Kind::kDuplicated && damage_.carriers.size() > 1) return tell_copies();
+    if (std::optional<Account> skipped = tell_undelivered()) return std::move(*skipped);
+    if (deliveries_.empty()) return {};
+    if (const JobStep* const restart = around_.last_job_step(JobStep::Kind::kRestart, {Time{}, written_}))
+      return tell_restart(*restart);
+    if (const std::optional<ChangeOfHands> change = last_change_of_hands()) return tell_change(*change);
+    return tell_same_hands();
+  }
+
+ private:
+  using Delivery = std::pair<const PathStep*, size_t>;  // with its input
+
+  std::string result_name() const {
+    if (result_.inputs.size() == 1) return "the result of " + place_text(paths_.record().input[inputs_.front()]);
+    return fmt::format("the result `{}`", result_.text);
+  }
+  std::string inputs_name() const {
+    return result_.inputs.empty()
+               ? fmt::format("the {} of the run", quantity(inputs_.size(), "input"))
+               : fmt::format("the {} with the key of `{}`", quantity(inputs_.size(), "input"), result_.text);
+  }
+  const char* damage_text() const {
+    using enum DamagedResult::Kind;
+    if (result_.kind == kLost) return "missing";
+    return result_.kind == kDuplicated ? "duplicated" : result_.kind == kTooLow ? "too low" : "wrong";
+  }
+  std::string title(std::string_view reason) const { return fmt::format("A result is {} {}", damage_text(), reason); }
+
+  void show_delivery(const Delivery& delivery) {
+    narrative_.rename_subject(place_text(paths_.record().input[delivery.second]));
+    narrative_.show(*delivery.first);
+  }
+
+  /// "worker-2 then wrote a result that is too low", or only what is wrong with it.
+  std::string outcome() {
+    if (damage_.carriers.empty()) return fmt::format("the result in {} is {}", result_.output, damage_text());
+    const PathStep& write = *damage_.carriers.back();
+    narrative_.show(write);
+    return fmt::format("{} wrote the result that is {}", around_.name(write.node), damage_text());
+  }
+
+  Account tell_lost_write() {
+    const PathStep& write = *damage_.carriers.back();
+    std::vector<const PathStep*> own = damage_.carriers;
+    std::erase_if(own, [&](const PathStep* each) { return each->by != write.by; });
+    narrative_.tell_writes(own);
+    narrative_.tell_end(around_.end_of(write.by));
+    narrative_.decide(write);
+    narrative_.say(fmt::format("For `{}`, {} {}", result_.text, around_.name(write.node), narrative_.take_clauses()));
+    narrative_.say(fmt::format("That result is not in {}", result_.output));
+    return narrative_.finish(title("although it was sent"), write.node);
+  }
+
+  Account tell_copies() {
+    const PathStep& first = *damage_.carriers.front();
+    const PathStep& second = *damage_.carriers.back();
+    narrative_.tell_writes({&first});
+    if (const ProcessEvent* const end = around_.end_of(first.by); end != nullptr && end->at <= second.at)
+      narrative_.tell_end(end);
+    narrative_.say(fmt::format("For `{}`, {} {}", result_.text, around_.name(first.node), narrative_.take_clauses()));
+    const JobStep* const restart = around_.last_job_step(JobStep::Kind::kRestart, {first.at, second.at});
+    const size_t again = count_inputs([&](const Delivery& each) { return each.first->at <= first.at; },
+                                      [&](const Delivery& each) { return each.first->at > first.at; });
+    narrative_.show(second);
+    narrative_.decide(second);
+    narrative_.say(fmt::format("{}{} of {} came again, and {} wrote the result again",
+                               restart != nullptr ? narrative_.job_did(*restart) + ", " : "", share_text(again),
+                               inputs_name(), around_.name(second.node)));
+    return narrative_.finish("A result was written again", first.node);
+  }
+
+  std::optional<Account> tell_undelivered() {
+    if (result_.kind == DamagedResult::Kind::kDuplicated) return std::nullopt;
+    std::vector<size_t> undelivered;
+    for (const size_t input : inputs_)
+      if (paths_.record().input[input].acknowledged <= written_ && paths_.record().input[input].error.empty() &&
+          missing_delivery(damage_.accounts, input) != nullptr)
+        undelivered.push_back(input);
+    if (undelivered.empty()) return std::nullopt;
+    const size_t first = undelivered.front();
+    Account account = account_of_undelivered(damage_.accounts, first, *missing_delivery(damage_.accounts, first));
+    account.text += fmt::format(" That holds for {} of {}.", undelivered.size(), inputs_name());
+    return account;
+  }
+
+  /// The inputs that have a delivery that passes `one`, and one to the same role that passes `other`.
+  template <class One, class Other>
+  size_t count_inputs(const One& one, const Other& other) const {
+    std::map<size_t, std::string_view> roles;
+    for (const Delivery& each : deliveries_)
+      if (one(each)) roles[each.second] = around_.role(each.first->node);
+    size_t count = 0;
+    for (const Delivery& each : deliveries_)
+      if (const auto known = roles.find(each.second);
+          known != roles.end() && known->second == around_.role(each.first->node) && other(each)) {
+        roles.erase(known);
+        ++count;
+      }
+    return count;
+  }
+
+  Account tell_restart(const JobStep& restart) {
+    const auto before = [&](const Delivery& each) { return each.first->at < restart.at; };
+    const size_t read = count_inputs(before, before);
+    const size_t again = count_inputs(before, [&](const Delivery& each) { return !before(each); });
+    std::vector<std::string> events;
+    const JobStep* const checkpoint = around_.last_job_step(JobStep::Kind::kCheckpoint, {kWholeRun.from, restart.at});
+    if (checkpoint != nullptr && checkpoint->at < restart.at) events.push_back(narrative_.job_did(*checkpoint));
+    const ProcessEvent* end = nullptr;
+    for (const Downtime& down : around_.downtimes())
+      if (!down.is_pause() && down.began->at <= restart.at &&
+          (checkpoint == nullptr || down.began->at >= checkpoint->began))
+        end = down.began;
+    if (end != nullptr) events.push_back(narrative_.node_did(*end));
+    events.push_back(narrative_.job_did(restart));
+    if (const JobStep* const late = around_.first_job_step(JobStep::Kind::kLateRecords, {restart.at}))
+      events.push_back(narrative_.job_did(*late));
+    narrative_.say(joined_clauses(events), events.front().starts_with("the "));
+    narrative_.decide(restart.at);
+    show_delivery(deliveries_.back());
+    if (inputs_.size() == 1)
+      narrative_.say(fmt::format("{} was read {} that, and {}", place_text(paths_.record().input[inputs_.front()]),
+                                 read == 0 ? "only after" : "before", outcome()));
+    else if (read == 0)
+      narrative_.say(fmt::format("None of {} had been read before; {}", inputs_name(), outcome()));
+    else
+      narrative_.say(fmt::format("Of {}, {} had been read before, and {} of those came again; {}", inputs_name(), read,
+                                 share_text(again), outcome()));
+    return narrative_.finish(title("after a restart of the job"), kNoNode);
+  }
+
+  /// How the process of a delivery stopped getting that source before the result; nothing if it did not.
+  std::optional<ChangeOfHands> change_after(const PathStep& delivery) const {
+    ChangeOfHands change{Time::never(), &delivery, around_.end_of(delivery.by)};
+    if (!delivery.is_inferred() && !delivery.of_call) {
+      const std::span<const PathStep* const> all = paths_.deliveries_like(delivery);
+      const auto later = std::ranges::upper_bound(all, delivery.at, {}, [](const PathStep* each) { return each->at; });
+      const auto next = std::find_if(later, all.end(), [&](const PathStep* each) { return each->by != delivery.by; });
+      if (next != all.end()) change.next = *next;
+    }
+    if (change.next != nullptr) change.at = change.next->at;
+    if (change.end != nullptr && change.end->at > change.at) change.end = nullptr;
+    if (change.end != nullptr) change.at = change.end->at;
+    if (change.at == Time::never() || change.at > written_) return std::nullopt;
+    return change;
+  }
+
+  /// A result that names its input may still depend on earlier ones, so any of its source counts.
+  std::optional<ChangeOfHands> last_change_of_hands() const {
+    std::map<std::pair<Incarnation, TopicPartition>, const PathStep*> last;
+    for (const auto& [delivery, input] : deliveries_) last[{delivery->by, delivery->partition}] = delivery;
+    if (const PathStep& own = *deliveries_.back().first; inputs_.size() == 1)
+      for (const PathStep* each : paths_.deliveries_like(own))
+        if (each->at < own.at && each->by != own.by) last[{each->by, each->partition}] = each;
+    std::optional<ChangeOfHands> latest;
+    for (const auto& [holder, delivery] : last)
+      if (const std::optional<ChangeOfHands> change = change_after(*delivery);
+          change && (!latest || change->at > latest->at))
+        latest = change;
+    return latest;
+  }
+
+  void tell_release(const ChangeOfHands& change) {
+    narrative_.tell_end(change.end);
+    narrative_.decide(change.at);
+    if (change.end != nullptr) return;
+    const std::string partition = partition_name(change.last->partition);
+    narrative_.tell_pause(around_.pause_in(change.last->node, {change.last->at, change.at}));
+    narrative_.tell(change.at, fmt::format("gave up {} to {} at {}", partition, around_.name(change.next->node),
+                                           time_text(change.at)));
+    narrative_.note(change.at, change.next->node, "takes over " + partition);
+  }
+
+  Account tell_change(const ChangeOfHands& change) {
+    const Incarnation holder = change.last->by;
+    const auto is_held = [&](const Delivery& each) {
+      return each.first->by == holder && each.first->at <= change.last->at;
+    };
+    const size_t held = count_inputs(is_held, is_held);
+    if (held == 0) return tell_new_holder(change);
+    show_delivery(*std::find_if(deliveries_.rbegin(), deliveries_.rend(), is_held));
+    const PathStep* acknowledgement = nullptr;
+    const size_t acknowledged = count_inputs(is_held, [&](const Delivery& each) {
+      for (const PathStep* step : paths_.of(each.second))
+        if (step->kind == InputStep::Kind::kAcknowledge && step->by == holder && !step->is_inferred() &&
+            step->outcome == InputStep::Outcome::kOk && step->may_have_effect()) {
+          acknowledgement = step;
+          return true;
+        }
+      return false;
+    });
+    if (acknowledgement != nullptr) {
+      narrative_.show(*acknowledgement);
+      narrative_.tell(change.last->at, held == 1
+                                           ? "acknowledged it"
+                                           : fmt::format("acknowledged {} of them", share_text(acknowledged, held)));
+    }
+    tell_release(change);
+    narrative_.say(fmt::format("Of {}, {} went to {}, which {}", inputs_name(), held, around_.name(holder.node),
+                               narrative_.take_clauses()));
+    const size_t again = count_inputs(is_held, [&](const Delivery& each) { return each.first->at > change.last->at; });
+    const std::string share =
+        held == 1 ? "It was" : fmt::format("{} of those {}", share_text(again, held), again > 1 ? "were" : "was");
+    narrative_.say(
+        fmt::format("{}{} delivered again, and {}", share, held == 1 && again == 0 ? " not" : "", outcome()));
+    return narrative_.finish(title(again == 0 ? "after its inputs changed hands without a replay"
+                                              : "after some of its inputs were delivered again"),
+                             holder.node);
+  }
+
+  Account tell_new_holder(const ChangeOfHands& change) {
+    const PathStep& delivery = *deliveries_.back().first;
+    const std::span<const PathStep* const> all = paths_.deliveries_like(delivery);
+    const bool returns = std::ranges::any_of(
+        all, [&](const PathStep* each) { return each->by == delivery.by && each->at < change.last->at; });
+    tell_release(change);
+    narrative_.say(
+        fmt::format("Earlier inputs went to {}, which {}", around_.name(change.last->node), narrative_.take_clauses()));
+    show_delivery(deliveries_.back());
+    narrative_.say(fmt::format("{} then went to {}{}, and {}", place_text(paths_.record().input[inputs_.front()]),
+                               around_.name(delivery.node),
+                               returns ? ", whose process had had those inputs once before" : "", outcome()));
+    return narrative_.finish(title("after its input changed hands"), delivery.node);
+  }
+
+  Account tell_same_hands() {
+    std::map<std::pair<size_t, std::string_view>, size_t> counts;  // by input and role
+    const Delivery* repeated = nullptr;
+    size_t again = 0;
+    for (const Delivery& each : deliveries_)
+      if (++counts[{each.second, around_.role(each.first->node)}] == 2) {
+        repeated = &each;
+        ++again;
+      }
+    const Delivery& shown = repeated != nullptr ? *repeated : deliveries_.back();
+    const PathStep& delivery = *shown.first;
+    show_delivery(shown);
+    narrative_.decide(delivery);
+    const std::string& name = around_.name(delivery.node);
+    if (repeated != nullptr)
+      narrative_.say(fmt::format("Of {}, {} came more than once, the last to {}", inputs_name(), again, name));
+    else
+      narrative_.say(
+          fmt::format("The input of {} went to {}, and the record shows no repeated delivery", result_name(), name));
+    const JobStep* const late = around_.first_job_step(JobStep::Kind::kLateRecords, {});
+    const std::string context = late != nullptr
+                                    ? narrative_.job_did(*late)
+                                    : narrative_.hindrance(delivery.by, {deliveries_.front().first->at, written_});
+    narrative_.say(context.empty() ? outcome() : fmt::format("Meanwhile {}; {}", context, outcome()),
+                   damage_.carriers.empty());
+    return narrative_.finish(title(repeated != nullptr ? "after some of its inputs were delivered again"
+                                                       : "although its input was delivered as usual"),
+                             delivery.node);
+  }
+
+  const DamageCase& damage_;
+  const DamagedResult& result_ = damage_.result;
+  const Paths& paths_ = damage_.paths();
+  const Surroundings& around_ = damage_.around();
+  std::vector<size_t> inputs_;
+  Time written_ = Time::never();      // of the wrong value or the last copy
+  std::vector<Delivery> deliveries_;  // until then, ascending in time
+  Narrative narrative_{paths_, ""};
+};
+
+}  // namespace
+
+Account account_of_value(const DamageCase& damage) { return ValueAccount(damage).tell(); }
+
+}  // namespace wavetank::real

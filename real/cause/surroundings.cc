@@ -1,0 +1,147 @@
+// Each index is built once, because every damaged result asks the same questions.
+#include "real/cause/surroundings.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "real/record/flink_events.h"
+
+namespace wavetank::real {
+namespace {
+
+/// A restart counts only if a task then ran: others lack a worker, or look for a checkpoint before a savepoint.
+std::vector<JobStep> job_steps_of(const std::vector<FlinkEvent>& events) {
+  using enum JobStep::Kind;
+  std::vector<JobStep> steps;
+  std::map<int64_t, Time> triggered;
+  const FlinkEvent* deployment = nullptr;
+  for (const FlinkEvent& each : events) {
+    const auto add = [&](JobStep::Kind kind, std::string clause) {
+      steps.push_back({kind, each.at, each.at, each.node, std::move(clause)});
+    };
+    if (each.name.ends_with("point.triggered")) triggered[each.number] = each.at;
+    if (each.name.ends_with("point.completed")) {
+      add(kCheckpoint, fmt::format("completed {} {}", each.name.substr(0, each.name.find('.')), each.number));
+      steps.back().began = triggered.try_emplace(each.number, each.at).first->second;
+    }
+    if (each.name == "window.late") add(kLateRecords, "dropped records as late in " + each.detail);
+    if (each.name == "job.failed" || each.name == "task.failed")
+      add(kFailure, fmt::format("{} with `{}`", each.name == "job.failed" ? "failed permanently" : "had a task fail",
+                                each.detail));
+    if (each.name == "job.deploying" && each.at >= Time{}) deployment = &each;
+    if (each.name != "task.restoring" || deployment == nullptr) continue;
+    const FlinkEvent& restart = *std::exchange(deployment, nullptr);
+    const char* const source = restart.detail.ends_with("savepoint") ? "savepoint" : "checkpoint";
+    steps.push_back({kRestart, restart.at, restart.at, restart.node,
+                     restart.number == 0 ? "restarted without a checkpoint"
+                                         : fmt::format("restarted from {} {}", source, restart.number)});
+  }
+  std::ranges::stable_sort(steps, {}, &JobStep::at);
+  return steps;
+}
+
+}  // namespace
+
+Surroundings::Surroundings(const Record& record)
+    : record_(record),
+      starts_(record.header.nodes.size()),
+      replies_(record.exchanges.size()),
+      runs_job_(!record.header.flink_version.empty()),
+      job_(job_steps_of(flink_events(record))) {
+  read_events();
+  read_exchanges();
+}
+
+void Surroundings::read_events() {
+  using enum ProcessEvent::Kind;
+  for (const ProcessEvent& event : record_.events) {
+    if (event.node >= starts_.size()) continue;
+    if (event.kind == kStarted) starts_[event.node].push_back(event.at);
+    const Incarnation process{event.node, static_cast<uint32_t>(starts_[event.node].size())};
+    const bool dies = event.kind == kEnded || event.kind == kExited;
+    if (dies) deaths_.try_emplace(process, event.at);
+    const bool ends = (dies || event.kind == kStopping) && ends_.try_emplace(process, &event).second;
+    for (Downtime& open : downtimes_)
+      if (open.began->node == event.node && open.ended == nullptr &&
+          (open.is_pause() ? event.kind == kResumed || dies : event.kind == kStarted))
+        open.ended = &event;
+    if (ends || event.kind == kPaused) downtimes_.push_back({&event});
+  }
+}
+
+void Surroundings::read_exchanges() {
+  std::map<std::pair<uint32_t, int32_t>, std::vector<size_t>> waiting;  // by connection and correlation id
+  for (size_t index = 0; index < record_.exchanges.size(); ++index) {
+    const Exchange& message = record_.exchanges[index];
+    if (message.client >= starts_.size() || message.server >= starts_.size()) continue;
+    const Incarnation client =
+        clients_.try_emplace(message.connection, process_at(message.client, message.at)).first->second;
+    if (!message.reply) {
+      requests_[client].push_back(&message);
+      links_.emplace(message.client, message.server);
+      waiting[{message.connection, message.correlation}].push_back(index);
+    } else if (const auto asked = waiting.extract({message.connection, message.correlation})) {
+      for (const size_t request : asked.mapped()) replies_[request] = &message;
+    }
+  }
+}
+
+Incarnation Surroundings::process_at(NodeId node, Time at) const {
+  return {node, static_cast<uint32_t>(std::ranges::upper_bound(starts_[node], at) - starts_[node].begin())};
+}
+
+Incarnation Surroundings::client_of(const Exchange& message) const { return clients_.at(message.connection); }
+
+std::span<const Exchange* const> Surroundings::requests_of(Incarnation process, TimeSpan period) const {
+  const auto own = requests_.find(process);
+  if (own == requests_.end() || period.to < period.from) return {};
+  return {std::ranges::lower_bound(own->second, period.from, {}, &Exchange::at),
+          std::ranges::upper_bound(own->second, period.to, {}, &Exchange::at)};
+}
+
+const Exchange* Surroundings::reply_to(const Exchange& request) const {
+  return replies_[static_cast<size_t>(&request - record_.exchanges.data())];
+}
+
+const ProcessEvent* Surroundings::end_of(Incarnation process) const {
+  const auto found = ends_.find(process);
+  return found == ends_.end() ? nullptr : found->second;
+}
+
+Time Surroundings::death_of(Incarnation process) const {
+  const auto found = deaths_.find(process);
+  return found == deaths_.end() ? Time::never() : found->second;
+}
+
+const Downtime* Surroundings::pause_in(NodeId node, TimeSpan period) const {
+  const auto found = std::ranges::find_if(downtimes_, [&](const Downtime& each) {
+    return each.is_pause() && each.began->node == node && each.began->at <= period.to && each.until() >= period.from;
+  });
+  return found == downtimes_.end() ? nullptr : &*found;
+}
+
+const DiskEvent* Surroundings::loss_at(const ProcessEvent& event) const {
+  constexpr Duration kSameMoment = 100_ms;
+  const DiskEvent* largest = nullptr;
+  for (const DiskEvent& each : record_.disks)
+    if (each.kind == DiskEvent::Kind::kLost && each.node == event.node && each.at + kSameMoment >= event.at &&
+        each.at <= event.at + kSameMoment && (largest == nullptr || each.bytes > largest->bytes))
+      largest = &each;
+  return largest;
+}
+
+const JobStep* Surroundings::first_job_step(JobStep::Kind kind, TimeSpan period) const {
+  for (const JobStep& each : job_)
+    if (each.kind == kind && each.began >= period.from && each.began <= period.to) return &each;
+  return nullptr;
+}
+
+const JobStep* Surroundings::last_job_step(JobStep::Kind kind, TimeSpan period) const {
+  for (auto each = job_.rbegin(); each != job_.rend(); ++each)
+    if (each->kind == kind && each->began >= period.from && each->began <= period.to) return &*each;
+  return nullptr;
+}
+
+}  // namespace wavetank::real

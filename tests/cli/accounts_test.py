@@ -1,0 +1,183 @@
+#!/usr/bin/env python3
+"""The accounts of recorded failures, which rest on no pattern. Usage: accounts_test.py BINARY CATALOGUE."""
+
+import copy
+import functools
+import gzip
+import json
+import os
+import re
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+BINARY = os.path.abspath(sys.argv[1])
+RECORDS = Path(__file__).resolve().parents[1] / "real/records"
+JUDGED_BY_QUERY = {"skipped-on-replay", "stale-state"}
+FAILURES = ["duplicated", "flink-1.20", "late-rebalance", "lost", "overwritten-offset", "pipeline", "stalled"] + [
+    f"{path.parent.name}/{name}" for path in sorted(RECORDS.glob("*/*.gz"))
+    if (name := path.name.removesuffix(".record.jsonl.gz")) not in JUDGED_BY_QUERY]
+MS = 1_000_000
+# In accounts/early-ack: the nodes, and the index of the input that tasks-1 had when it was killed at 4 s.
+API, TASKS, RABBIT, LOST = 0, 1, 2, 22
+
+
+def entries_of(name):
+    with gzip.open(RECORDS / f"{name}.record.jsonl.gz", "rt") as lines:
+        return [json.loads(line) for line in lines]
+
+
+def parts(entries, kind):
+    return [each[kind] for each in entries if kind in each]
+
+
+def insert(entries, kind, part):
+    """Adds an event or an exchange at its time."""
+    earlier = [i for i, each in enumerate(entries) if kind in each and each[kind]["at_ns"] <= part["at_ns"]]
+    entries.insert(earlier[-1] + 1, {kind: part})
+
+
+def report(path, *options):
+    done = subprocess.run([BINARY, "report", path, "--format", "json", "--fail-on-verdict", *options], text=True,
+                          capture_output=True, check=False)
+    return done.returncode, json.loads(done.stdout)["runs"][0]["real"]["causes"]
+
+
+@functools.cache
+def accounts_of(name):
+    return report(RECORDS / f"{name}.record.jsonl.gz", "--no-patterns")[1]
+
+
+def judged(entries, *options):
+    with tempfile.TemporaryDirectory() as folder:
+        path = Path(folder) / "changed.jsonl"
+        path.write_text("".join(json.dumps(entry) + "\n" for entry in entries))
+        return report(path, *options)
+
+
+def cause_of(entries):
+    (cause,) = judged(entries)[1]
+    return cause
+
+
+def undelivered(confirms):
+    """accounts/early-ack, in which rabbit-1 restarts between the publish of the lost input and its delivery."""
+    entries = [each for each in entries_of("accounts/early-ack")
+               if "exchange" not in each or not (each["exchange"]["reply"] and LOST in each["exchange"]["inputs"])]
+    publishes = [each for each in parts(entries, "exchange") if each["client"] == API and each["inputs"]]
+    for each in publishes if confirms else []:
+        insert(entries, "exchange", each | {"at_ns": each["at_ns"] + 1000, "reply": True, "inputs": []})
+    for at, kind in (3900 * MS, "ended"), (3950 * MS, "started"), (3960 * MS, "ready"):
+        insert(entries, "event", {"at_ns": at, "node": RABBIT, "kind": kind, "text": ""})
+    return entries
+
+
+class LawsTest(unittest.TestCase):
+    def test_every_stored_failure_has_an_account_with_a_title_and_one_decisive_step(self):
+        for name in FAILURES:
+            for cause in accounts_of(name):
+                with self.subTest(name):
+                    self.assertEqual((cause["pattern"], cause["cure"]), ("unknown", ""))
+                    self.assertNotIn("unknown", cause["title"])
+                    self.assertTrue(cause["account"] and cause["story"].startswith(cause["account"]))
+                    self.assertEqual(sum(step["decisive"] for step in cause["steps"]), 1)
+
+    def test_an_account_shows_no_message_and_names_no_end_that_its_record_lacks(self):
+        for name in FAILURES:
+            entries = entries_of(name)
+            nodes = [node["name"] for node in entries[0]["header"]["nodes"]]
+            messages = {(each["at_ns"] + each["delay_ns"], each["treatment"] == "dropped",
+                         *(nodes[each[end]] for end in ["client", "server"][::-1 if each["reply"] else 1]))
+                        for each in parts(entries, "exchange") if each["server"] < len(nodes)}
+            kills = [each["at_ns"] / 1e9 for each in parts(entries, "event") if each["kind"] == "ended"]
+            for cause in accounts_of(name):
+                with self.subTest(name):
+                    for step in (each for each in cause["steps"] if each["kind"] != "event"):
+                        self.assertIn((step["at_ns"], step["kind"] != "message", step["from"], step["to"]), messages)
+                    for at in re.findall(r"(?:was killed|lost power) at ([\d.]+) s", cause["account"]):
+                        self.assertLess(min(abs(float(at) - each) for each in kills), 0.002)
+
+    def test_a_pattern_changes_neither_the_account_nor_the_number_of_results(self):
+        for name in "lost", "pipeline", "causes/late-end-txn", "causes/no-reconnect", "accounts/early-ack":
+            with self.subTest(name):
+                causes = report(RECORDS / f"{name}.record.jsonl.gz")[1]
+                self.assertNotEqual(causes[0]["pattern"], "unknown")
+                self.assertTrue(causes[0]["story"].startswith(causes[0]["account"]))
+                self.assertIn(causes[0]["account"], [each["account"] for each in accounts_of(name)])
+                self.assertEqual(*(sum(each["results"] for each in both) for both in (causes, accounts_of(name))))
+
+    def test_without_kafka_no_cause_speaks_of_it(self):
+        for entries in entries_of("accounts/early-ack"), entries_of("accounts/unsynced-service"), undelivered(False):
+            self.assertNotRegex(json.dumps(judged(entries)[1]), r"(?i)offset|partition|group|kafka")
+
+
+class AccountsTest(unittest.TestCase):
+    def test_each_kind_of_damage_is_told_by_its_own_steps(self):
+        for name, expected in {
+            "accounts/early-ack": "to tasks-1, which sent rabbit-1 a message that may be its acknowledgement.* killed",
+            "lost": "delivered to worker-1, which acknowledged it and was killed.* never delivered again",
+            "pipeline": "delivered from placed to billing-1, which acknowledged it",
+            "causes/ignored-send-failure": "answered with NOT_ENOUGH_REPLICAS, and acknowledged it",
+            "causes/dropped-at-rebalance": "acknowledged it and gave up orders/. to worker-2",
+            "causes/offset-reset": "never delivered.* went on with offset",
+            "causes/fresh-idempotency-key": "was killed.* delivered again to worker-1",
+            "causes/unsaved-state": "worker-1, which acknowledged .* SIGTERM.* delivered again",
+            "causes/overtaken-retry": "behind the one .* NOT_ENOUGH_REPLICAS",
+            "causes/no-reconnect": "broker-1 was down from 3.001 s to 23.001 s",
+            "causes/ignored-send-failure.flink": "NOT_ENOUGH_REPLICAS.* completed checkpoint 3",
+            "flink-1.20": "coordinator-1 was killed.* restarted without a checkpoint",
+        }.items():
+            with self.subTest(name):
+                self.assertRegex(accounts_of(name)[0]["account"], expected)
+
+    def test_a_consumer_that_sent_nothing_back_never_acknowledged(self):
+        entries = [each for each in entries_of("accounts/early-ack") if "exchange" not in each
+                   or not (each["exchange"]["client"] == TASKS and 3837.2 * MS < each["exchange"]["at_ns"] < 4000 * MS)]
+        self.assertRegex(cause_of(entries)["account"], "never acknowledged it.* never delivered again")
+
+    def test_a_second_delivery_explains_a_duplicate(self):
+        entries = entries_of("accounts/early-ack")
+        header = entries[0]["header"]
+        header["scenario"] = header["scenario"].replace("format: jsonl", "format: jsonl, guarantee: exactly_once")
+        own = next(i for i, each in enumerate(entries)
+                   if "stream" in each and (each["stream"]["name"], each["stream"]["reference"]) == ("shipped", 0))
+        entries.insert(own + 1, copy.deepcopy(entries[own + 1]))
+        delivery = next(each for each in parts(entries, "exchange") if each["reply"] and each["inputs"] == [0])
+        insert(entries, "exchange", delivery | {"at_ns": 9000 * MS, "connection": 99})
+        (cause,) = (each for each in judged(entries)[1] if each["pattern"] == "repeated-effect")
+        self.assertRegex(cause["account"], "Request 1 of orders .* was killed.* delivered again by rabbit-1")
+
+    def test_the_switch_needs_a_record(self):
+        done = subprocess.run([BINARY, "report", __file__, "--no-patterns"], text=True, capture_output=True, check=False)
+        self.assertEqual(done.returncode, 2)
+        self.assertIn("needs one run record", done.stderr)
+
+
+class ServiceTest(unittest.TestCase):
+    def test_a_service_that_loses_an_answered_write_is_blamed_and_can_be_accepted(self):
+        for power, pattern in (True, "unsynced-write"), (False, "lost-by-service"):
+            entries = [each for each in entries_of("accounts/unsynced-service") if power or "disk" not in each]
+            cause = cause_of(entries)
+            self.assertEqual((cause["pattern"], cause["service"]), (pattern, "nats"))
+            self.assertIn("The service nats lost", cause["title"])
+            self.assertIn("not to the application", cause["cure"])
+            entries[0]["header"]["scenario"] += (
+                f"known_failures: {{cache: {{cause: {pattern}, fault: power_off, reason: It is a cache.}}}}\n")
+            self.assertEqual((judged(entries)[0], judged(entries, "--no-patterns")[0]), (0, 0))
+
+    def test_a_publish_without_a_confirm_is_the_applications_loss(self):
+        cause = cause_of(undelivered(confirms=False))
+        self.assertEqual((cause["pattern"], cause["service"], cause["node"]), ("early-reply", "", "api-1"))
+
+    def test_a_queue_is_blamed_only_if_it_cannot_have_kept_the_message(self):
+        entries = undelivered(confirms=True)
+        cause = cause_of(entries)
+        self.assertEqual((cause["pattern"], cause["service"]), ("undelivered-after-restart", ""))
+        cause = cause_of([each for each in entries if "disk" not in each])
+        self.assertEqual((cause["pattern"], cause["service"]), ("lost-by-service", "rabbit"))
+
+
+if __name__ == "__main__":
+    unittest.main(argv=sys.argv[:1] + sys.argv[3:])
