@@ -242,6 +242,10 @@ class ApplicationExperiment final : public Experiment {
     return causes_at_hops(spec_, calls, damaged, results);
   }
 
+  std::vector<TracedResult> results_between_programs(const Record& record) const override {
+    return results_at_hops(record);
+  }
+
  private:
   std::string directory_of(const ProgramSpec& program) const {
     return program.directory.empty() ? spec_.directory

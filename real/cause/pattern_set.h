@@ -1,8 +1,6 @@
 // Patterns: the part of an adapter that gives a failure a name and a remedy.
 #pragma once
 
-#include <string>
-
 #include "real/cause/patterns.h"
 
 namespace wavetank::real {
@@ -21,8 +19,6 @@ class Patterns {
   }
   virtual Explanation of_reordering(const ResultPair& /*pair*/) const { return std::nullopt; }
   virtual Explanation of_stall(const Obstacle& /*obstacle*/) const { return explain_crash_loop(calls_); }
-  /// An unknown cause that ends with `text`, if the adapter can tell more about the run than the requests do.
-  virtual Explanation unknown(const std::string& /*text*/) const { return std::nullopt; }
 
  protected:
   const Calls& calls_;

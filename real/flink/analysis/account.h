@@ -2,6 +2,7 @@
 #pragma once
 
 #include "real/cause/damage.h"
+#include "real/record/job_step.h"
 #include "scenarios/result.h"
 
 namespace wavetank::real {
@@ -15,5 +16,8 @@ void doubt_flink_input(const Record& record, const std::vector<DamagedResult>& d
 
 /// A sentence with Flink's version and each setting of the job that the run has replaced.
 std::string flink_settings_text(const RecordHeader& header);
+
+/// As Analysis::job_steps().
+std::vector<JobStep> flink_job_steps(const Record& record);
 
 }  // namespace wavetank::real

@@ -37,8 +37,7 @@ class FlinkPatterns final : public KafkaPatterns {
   using KafkaPatterns::KafkaPatterns;
 
   Explanation of_damage(const Trail& trail) const override { return causes_.of_damage(trail); }
-  Explanation of_stall(const Obstacle& obstacle) const override { return causes_.of_stall(obstacle); }
-  Explanation unknown(const std::string& text) const override { return causes_.unknown(text); }
+  Explanation of_stall(const Obstacle& /*obstacle*/) const override { return causes_.of_stall(); }
 
  private:
   FlinkCauses causes_{calls_};
@@ -53,6 +52,7 @@ class FlinkAnalysis final : public Analysis {
   std::unique_ptr<Patterns> patterns(const Calls& calls) const override {
     return std::make_unique<FlinkPatterns>(calls);
   }
+  std::optional<std::vector<JobStep>> job_steps(const Record& record) const override { return flink_job_steps(record); }
 
  private:
   FlinkReview review_;

@@ -5,8 +5,8 @@
 #include <iterator>
 #include <set>
 
-#include "real/cause/history.h"
 #include "real/cause/known_patterns.h"
+#include "real/cause/log_quote.h"
 #include "real/kafka/causes/handover.h"
 #include "real/kafka/causes/patterns.h"
 
