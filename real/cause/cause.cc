@@ -6,7 +6,6 @@
 #include "real/cause/known_patterns.h"
 #include "real/cause/pattern_set.h"
 #include "real/measurement.h"
-#include "real/proxy/protocol.h"
 #include "real/record/analysis.h"
 
 namespace wavetank::real {
@@ -25,7 +24,8 @@ void show_faults(const Calls& calls, Story& story) {
   // A client that closes a connection leaves a fetch unanswered, which is no fault.
   const auto is_hit = [](const Exchange* exchange) {
     return exchange != nullptr && exchange->at >= Time{} && exchange->treatment != Treatment::kPassed &&
-           (exchange->api != "Fetch" || exchange->treatment != Treatment::kDropped || !exchange->reply);
+           (operation_of(*exchange) != Operation::kFetch || exchange->treatment != Treatment::kDropped ||
+            !exchange->reply);
   };
   for (const Call& call : calls.all())
     if ((is_hit(call.request) || is_hit(call.reply)) && shown++ < kMostShown / 2) story.show(&call);
@@ -76,29 +76,6 @@ void name_library_settings(std::span<const scenarios::ClientFact> clients, scena
         " librdkafka stores an offset when it hands the record over, unless `enable.auto.offset.store` is false.";
   if (cause.pattern == "retry-without-idempotence" || cause.pattern == "overtaken-retry")
     cause.cure += " In librdkafka, `enable.idempotence` is false by default.";
-}
-
-/// A client also retries when it was paused past its timeout, or when its connection broke before it read the reply.
-bool is_needless(const Calls& calls, const ResultPair& copies) {
-  const Call* const first = calls.writer_of(copies.first.output, copies.first.offset);
-  const Call* const second = calls.writer_of(copies.second.output, copies.second.offset);
-  if (first == nullptr || second == nullptr || first->request->connection != second->request->connection) return false;
-  const std::vector<const Call*> deliveries = calls.deliveries(calls.record().input[copies.first.input]);
-  if (deliveries.size() != 1 || deliveries.front()->by != first->by) return false;
-  const Time fetched = deliveries.front()->done();
-  const ProcessEvent* const pause = calls.event_of(first->by, ProcessEvent::Kind::kPaused, deliveries.front()->sent());
-  if (pause != nullptr && pause->at <= second->sent()) return false;
-  // A write to a broker that is down, or that has no leader, fails within the client.
-  const bool lost_broker = std::ranges::any_of(calls.record().events, [&](const ProcessEvent& event) {
-    return event.at <= second->sent() && event.node != kNoNode && event.kind != ProcessEvent::Kind::kStarted &&
-           calls.record().header.nodes[event.node].role == "broker";
-  });
-  const auto has_failed_call = [&](std::string_view api) {
-    return std::ranges::any_of(calls.sent_by(first->by, api, {fetched, second->sent()}), [&](const Call* call) {
-      return call->sent() < second->sent() && may_have_failed(*call);
-    });
-  };
-  return !lost_broker && !has_failed_call("Produce") && !has_failed_call("Metadata") && !has_failed_call(kServiceApi);
 }
 
 }  // namespace wavetank::real

@@ -29,7 +29,4 @@ scenarios::FailureCause untraced_cause(const Calls& calls, const std::string& te
 /// Adds the properties with which the application's library makes the usual cure.
 void name_library_settings(std::span<const scenarios::ClientFact> clients, scenarios::FailureCause& cause);
 
-/// Whether nothing on the wire excuses a copy: its input was fetched once, and no send of that process failed.
-bool is_needless(const Calls& calls, const ResultPair& copies);
-
 }  // namespace wavetank::real

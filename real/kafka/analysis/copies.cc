@@ -3,11 +3,37 @@
 
 #include <algorithm>
 
-#include "real/cause/cause.h"
 #include "real/kafka/analysis/review.h"
 #include "real/kafka/causes/replays.h"
+#include "real/record/steps.h"
 
 namespace wavetank::real {
+namespace {
+
+/// A client also retries when it was paused past its timeout, or when its connection broke before it read the reply.
+bool is_needless(const Calls& calls, const ResultPair& copies) {
+  const Call* const first = calls.writer_of(copies.first.output, copies.first.offset);
+  const Call* const second = calls.writer_of(copies.second.output, copies.second.offset);
+  if (first == nullptr || second == nullptr || first->request->connection != second->request->connection) return false;
+  const std::vector<const Call*> deliveries = calls.deliveries(calls.record().input[copies.first.input]);
+  if (deliveries.size() != 1 || deliveries.front()->by != first->by) return false;
+  const Time fetched = deliveries.front()->done();
+  const ProcessEvent* const pause = calls.event_of(first->by, ProcessEvent::Kind::kPaused, deliveries.front()->sent());
+  if (pause != nullptr && pause->at <= second->sent()) return false;
+  // A write to a broker that is down, or that has no leader, fails within the client.
+  const bool lost_broker = std::ranges::any_of(calls.record().events, [&](const ProcessEvent& event) {
+    return event.at <= second->sent() && event.node != kNoNode && event.kind != ProcessEvent::Kind::kStarted &&
+           calls.record().header.nodes[event.node].kind() == NodeKind::kBroker;
+  });
+  const auto has_failed_call = [&](std::string_view api) {
+    return std::ranges::any_of(calls.sent_by(first->by, api, {fetched, second->sent()}), [&](const Call* call) {
+      return call->sent() < second->sent() && may_have_failed(*call);
+    });
+  };
+  return !lost_broker && !has_failed_call("Produce") && !has_failed_call("Metadata") && !has_failed_call(kServiceApi);
+}
+
+}  // namespace
 
 std::vector<ResultPair> KafkaReview::needless_duplicates(const Calls& calls, std::vector<ResultPair> copies) {
   std::erase_if(copies, [&](const ResultPair& each) { return !is_needless(calls, each); });
