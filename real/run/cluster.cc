@@ -285,8 +285,11 @@ Action ProcessCluster::decide(Frame& frame) {
                   : exchange.reply ? action_for(exchange.server, exchange.client, frame)
                                    : action_for(exchange.client, exchange.server, frame);
   if (action.treatment == Treatment::kPassed && frame.behind != nullptr &&
-      std::ranges::count(holds_, frame.behind, &Hold::cause) != 0)
-    action = {Treatment::kHeld, {}, frame.behind};
+      std::ranges::count(holds_, frame.behind, &Hold::cause) != 0) {
+    action.treatment = Treatment::kHeld;
+    action.cause = frame.behind;
+    action.rejection.reset();
+  }
   exchange.at = now();
   exchange.delay = action.delay += exchange.delay;
   if (action.treatment != Treatment::kPassed) exchange.treatment = action.treatment;
@@ -383,7 +386,9 @@ Action ProcessCluster::action_of_rules(const MessageInFlight& flight, const Fram
     }
     const RuleAction action = rule->judge(flight);
     if (action.kind == RuleAction::Kind::kDrop) return {Treatment::kDropped, {}, rule};
-    if (action.kind == RuleAction::Kind::kDelay) sum = {Treatment::kDelayed, sum.delay + action.delay};
+    if (action.kind != RuleAction::Kind::kDelay) continue;
+    sum.treatment = Treatment::kDelayed;
+    sum.delay += action.delay;
   }
   return sum;
 }
