@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "real/progress/activity_state.h"
 #include "real/progress/tracker.h"
 
 namespace wavetank::real {

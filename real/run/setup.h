@@ -9,6 +9,7 @@
 
 #include "real/host/sandbox.h"
 #include "real/kafka/steps.h"
+#include "real/record/node_kind.h"
 #include "real/world/broker.h"
 #include "real/world/processes.h"
 #include "wavetank/roster.h"

@@ -144,9 +144,9 @@ std::string adapter_leak(std::string_view path, const std::string& line) {
   for (std::sregex_iterator each(line.begin(), line.end(), kLiteral); each != std::sregex_iterator(); ++each) {
     const std::string text = (*each)[1];
     // A test with ends_with() has only the last words of a name.
-    const auto is_named = [&](const std::string& name) { return name.ends_with(text) && std::isupper(text[0]) != 0; };
-    if (!text.empty() && line.find("//") > static_cast<size_t>(each->position()) &&
-        std::ranges::any_of(kafka_requests(), is_named))
+    const bool is_ending = each->prefix().str().ends_with("ends_with(") && !text.empty() && std::isupper(text[0]) != 0;
+    const auto is_named = [&](const std::string& name) { return is_ending ? name.ends_with(text) : name == text; };
+    if (line.find("//") > static_cast<size_t>(each->position()) && std::ranges::any_of(kafka_requests(), is_named))
       return text;
   }
   if (code.find("KafkaError") != std::string::npos) return "KafkaError";
