@@ -12,6 +12,7 @@
 #include <sstream>
 
 #include "env/escape.h"
+#include "real/host/sandbox.h"
 #include "scenarios/text/document.h"
 #include "scenarios/text/field_builders.h"
 #include "systems/keys/real_keys.h"
