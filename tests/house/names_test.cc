@@ -143,8 +143,8 @@ std::string adapter_leak(std::string_view path, const std::string& line) {
   code.resize(std::min(code.size(), code.find("//")));
   for (std::sregex_iterator each(line.begin(), line.end(), kLiteral); each != std::sregex_iterator(); ++each) {
     const std::string text = (*each)[1];
-    // A test with ends_with() has only the last words of a name.
-    const bool is_ending = each->prefix().str().ends_with("ends_with(") && !text.empty() && std::isupper(text[0]) != 0;
+    // A test with ends_with() has only the last words of a name. A single one, such as "Id", may mean anything.
+    const bool is_ending = std::ranges::count_if(text, [](unsigned char c) { return std::isupper(c) != 0; }) > 1;
     const auto is_named = [&](const std::string& name) { return is_ending ? name.ends_with(text) : name == text; };
     if (line.find("//") > static_cast<size_t>(each->position()) && std::ranges::any_of(kafka_requests(), is_named))
       return text;
