@@ -30,7 +30,7 @@ class UndeliveredAccount {
       narrative_.say(fmt::format("{} {}", name_, narrative_.delivered(*writer->delivery)));
     }
     const std::string subject = writer != nullptr ? "it" : name_;
-    if (const PathStep* const lost = lost_delivery()) {
+    if (const PathStep* const lost = usual_.inferred ? lost_delivery() : nullptr) {
       narrative_.show(*lost);
       narrative_.decide(*lost);
       narrative_.say(fmt::format("{} sent {} to {} in a message that never arrived, and never delivered it again",
@@ -39,8 +39,8 @@ class UndeliveredAccount {
       return narrative_.finish("A delivery was lost, and never repeated", lost->node);
     }
     const std::string sequel = what_came_instead();
-    narrative_.say(fmt::format("{} was never delivered to {}{}", subject,
-                               usual_.role == "worker" ? "a worker" : usual_.role, sequel));
+    narrative_.say(
+        fmt::format("{} never reached {}{}", subject, usual_.role == "worker" ? "a worker" : usual_.role, sequel));
     if (writer != nullptr && is_unconfirmed(*writer)) {
       narrative_.decide(*writer->acknowledgement());
       return narrative_.finish("A request was answered before a service had confirmed its write",

@@ -15,8 +15,7 @@ constexpr Duration kLatestRelatedEnd = 10_s;
 /// The work on an input may take this much longer than twice its usual time.
 constexpr Duration kSlackOfWork = 1_s;
 
-/// A stored write to the output has another result of the input than the lost one. A write to another output has
-/// nothing to do with it.
+/// A stored write to the output has another result of the input than the lost one.
 std::vector<Handling> handlings_of_lost(const DamageCase& damage) {
   std::vector<Handling> handlings = damage.paths().handlings(damage.input(), damage.carriers);
   for (Handling& handling : handlings)
@@ -110,9 +109,12 @@ class LossAccount {
       return std::ranges::none_of(around_.requests_of(delivery_.by, {delivery_.at}), [&](const Exchange* each) {
         return around_.role(each->server) == delivery_.place && each->treatment != Treatment::kDropped;
       });
-    return std::ranges::none_of(damage_.paths().of(damage_.input()), [&](const PathStep* each) {
-      return each->kind == InputStep::Kind::kAcknowledge && each->place == delivery_.place;
-    });
+    const auto acknowledges = [&](const auto& step) {
+      return step.kind == InputStep::Kind::kAcknowledge && step.place == delivery_.place;
+    };
+    return std::ranges::any_of(damage_.usual().steps(), acknowledges) &&
+           std::ranges::none_of(damage_.paths().of(damage_.input()),
+                                [&](const PathStep* each) { return acknowledges(*each); });
   }
 
   TimeSpan period_of_work() const {
@@ -173,6 +175,14 @@ class LossAccount {
     return joined_clauses(clauses);
   }
 
+  /// "in rows, but ", or "".
+  std::string other_output() const {
+    for (const Stream& stream : around_.record().streams)
+      if (stream.name != damage_.result.output && !damage_.paths().result_times(damage_.input(), stream.name).empty())
+        return fmt::format("in {}, but ", stream.name);
+    return {};
+  }
+
   void tell_outcome(bool has_failed_write) {
     const std::string& output = damage_.result.output;
     std::string context = around_.runs_job() ? job_sequel() : "";
@@ -183,10 +193,11 @@ class LossAccount {
             ? fmt::format(", which usually follows within {},", for_people(std::max(*usual_time_, 1_ms)))
             : "";
     const std::string result =
-        seen_ != Time::never()
-            ? fmt::format("its result was in {} at {} but not at the end", output, time_text(seen_))
-            : fmt::format("its result{} is not in {}", usually, output.empty() ? "the output" : output);
-    const std::string again = delivery_.of_call ? "" : ", and it was never delivered again";
+        seen_ != Time::never() ? fmt::format("its result was in {} at {} but not at the end", output, time_text(seen_))
+                               : fmt::format("its result{} is {}not in {}", usually, other_output(),
+                                             output.empty() ? "the output" : output);
+    std::string again = delivery_.of_call ? "" : ", and it was never delivered again";
+    if (!again.empty() && &handling_ != &handlings_.back()) again += " to " + around_.role(delivery_.node);
     if (context.empty())
       narrative_.say(result + again);
     else

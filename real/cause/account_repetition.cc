@@ -90,7 +90,7 @@ class RepetitionAccount {
   std::string consequence() const {
     const DamagedResult& result = damage_.result;
     if (!result.idempotency_key.empty())
-      return fmt::format("; the calls had different values of `{}`", result.idempotency_key);
+      return fmt::format("; its calls to {} had different values of `{}`", result.output, result.idempotency_key);
     if (result.kind != DamagedResult::Kind::kDuplicated)
       return fmt::format("; its result in {} is wrong", result.output);
     const bool evident = second_.write != nullptr && second_.write->place == result.output;
@@ -149,6 +149,10 @@ class RepetitionAccount {
     const PathStep& delivery = *until_again.delivery;
     if (first_.write != nullptr) narrative_.tell_writes({first_.write});
     narrative_.tell_acknowledgement(until_again);
+    if (const PathStep* const sent = until_again.acknowledgement(); sent != nullptr && sent->in_transaction) {
+      const Time committed = sent->transaction_end->at + sent->transaction_end->message->delay;
+      if (committed > again_.at) narrative_.tell(committed, "ended that transaction only at " + time_text(committed));
+    }
     narrative_.tell_pause(around_.pause_in(delivery.node, {delivery.at, again_.at}));
     if (const ProcessEvent* const end = around_.end_of(delivery.by); end != nullptr && end->at <= again_.at)
       narrative_.tell_end(end);
@@ -170,12 +174,24 @@ class RepetitionAccount {
     if (before.empty() && again_.is_inferred()) before = narrative_.hindrance(earlier.by, {earlier.at, again_.at});
     if (second_.write != nullptr) narrative_.tell_writes({second_.write});
     narrative_.decide(second_.write != nullptr ? *second_.write : again_);
+    if (second_.write == nullptr) show_calls();
     narrative_.say(fmt::format("{}it {}{}", before.empty() ? "" : before + ", and ",
-                               narrative_.delivered(again_, " again"), consequence()),
+                               narrative_.delivered(again_, " again at " + time_text(again_.at)), consequence()),
                    before.empty() || before.starts_with("the ") || before.starts_with("a "));
     return narrative_.finish(is_copy() ? "An input was delivered again, and its result was written again"
                                        : "An input was delivered again, and its result is wrong",
                              earlier.node, redelivery());
+  }
+
+  /// An endpoint records each call, even if its id was not found on the way.
+  void show_calls() {
+    const std::vector<RecordedNode>& nodes = around_.record().header.nodes;
+    const auto node =
+        static_cast<NodeId>(std::ranges::find(nodes, damage_.result.output, &RecordedNode::role) - nodes.begin());
+    if (node == nodes.size() || !is_endpoint(around_.record(), node) || damage_.result.found.empty()) return;
+    for (const StoredRecord& each : damage_.result.found)
+      narrative_.note(each.written, node, "is called with its result");
+    narrative_.decide(damage_.result.found.back().written);
   }
 
   bool is_copy() const { return damage_.result.kind == DamagedResult::Kind::kDuplicated; }
@@ -198,6 +214,14 @@ HandledWrite first_write_of(const std::vector<Handling>& handlings, const Traced
     for (const PathStep* write : handling.writes)
       if (write->partition == result.output) return {&handling, write};
   return {};
+}
+
+/// The first by the same process and to the same partition since `from`; null if there is none.
+const PathStep* failed_write_before(const Paths& paths, const PathStep& write, Time from) {
+  for (const PathStep* each : paths.writes_of(write.by))
+    if (each->at >= from && each->at < write.at && each->partition == write.partition && !trouble_of(*each).empty())
+      return each;
+  return nullptr;
 }
 
 }  // namespace
@@ -236,8 +260,11 @@ Account account_of_reordering(const Accounts& accounts, const ResultPair& pair) 
   const PathStep& first_delivery = *late_handlings.front().delivery;
   const bool again = &first_delivery != &delivery && first_delivery.place == delivery.place;
   narrative.say(fmt::format("{} {}", name, narrative.delivered(delivery, again ? " again" : "")));
-  const std::string hindrance = narrative.hindrance(late.write->by, {first_delivery.at, stored});
-  if (!hindrance.empty()) narrative.say("Before that, " + hindrance);
+  if (const PathStep* const failed = failed_write_before(paths, *late.write, first_delivery.at)) {
+    narrative.show(*failed);
+    narrative.say(fmt::format("Before that, a write of {} to that partition {}", paths.around().name(failed->node),
+                              trouble_of(*failed)));
+  }
   return narrative.finish("The result of a later input was written first", late.write->node);
 }
 

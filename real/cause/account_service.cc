@@ -23,12 +23,15 @@ class ServiceLoss {
     handling_ = &handlings.back();
     for (const PathStep* write : handling_->writes)
       if (write->is_inferred() && !around_.is_program(write->server) && !is_endpoint(around_.record(), write->server) &&
-          write->place != handling_->delivery->place && (queue_ == nullptr || write->place == queue_->place))
+          write->place != handling_->delivery->place && (queue_ == nullptr || write->place == queue_->place) &&
+          has_failed_since(*write)) {
+        is_ambiguous_ |= write_ != nullptr && write_->place != write->place;
         write_ = write;
+      }
   }
 
   std::optional<Account> tell() {
-    if (handling_ == nullptr) return std::nullopt;
+    if (handling_ == nullptr || is_ambiguous_ || !may_be_in_service()) return std::nullopt;
     const bool was_seen = seen_ != Time::never();
     if (!was_seen && !is_answered_as_usual()) return std::nullopt;
     // The output is polled, so a result can be older than its sighting.
@@ -47,11 +50,37 @@ class ServiceLoss {
   }
 
  private:
+  /// Whether a fault has hit its service since.
+  bool has_failed_since(const PathStep& write) const {
+    const auto is_down = [&](const Downtime& each) {
+      return around_.role(each.began->node) == write.place && each.began->at >= write.at;
+    };
+    const auto names_it = [&](const faults::LedgerEntry& fault) {
+      return fault.started && fault.end >= write.at && fault.what.find(around_.name(write.server)) != std::string::npos;
+    };
+    return std::ranges::any_of(around_.downtimes(), is_down) ||
+           std::ranges::any_of(around_.record().faults.ledger, names_it);
+  }
+
+  /// The record does not say which node holds an output. It may be a file that the program itself has lost.
+  bool may_be_in_service() const {
+    if (queue_ != nullptr) return true;
+    const Stream* const output = around_.record().stream(damage_.result.output, false);
+    if (output == nullptr || output->kind != Stream::Kind::kRows) return false;
+    return std::ranges::none_of(around_.record().disks, [&](const DiskEvent& each) {
+      return each.kind == DiskEvent::Kind::kLost && each.node == handling_->process().node &&
+             each.file.starts_with("shared/");
+    });
+  }
+
   /// A publish without a confirm is not, even if a heartbeat happened to follow it.
   bool is_answered_as_usual() const {
     const UsualStep* const usual = write_ != nullptr ? damage_.usual().step_like(*write_) : nullptr;
     if (usual == nullptr || !usual->answered || !write_->may_have_effect() || write_->answered == Time::never())
       return false;
+    // The first of several messages with the id may be only a query.
+    const auto is_alike = [&](const PathStep* each) { return usual->matches(*each, around_); };
+    if (static_cast<size_t>(std::ranges::count_if(handling_->writes, is_alike)) < usual->times) return false;
     const TimeSpan writing{handling_->delivery->at, write_->answered};
     return Narrative(damage_.paths(), "").hindrance(write_->by, writing).empty();
   }
@@ -98,13 +127,29 @@ class ServiceLoss {
     });
   }
 
+  /// Whether an undamaged input's write took effect without such a request.
+  bool needs_no_sequel() const {
+    constexpr size_t kMostCompared = 20;
+    const std::vector<size_t>& sample = damage_.usual().sample();
+    const UsualStep& usual = *damage_.usual().step_like(*write_);
+    for (const size_t input : std::span(sample).first(std::min(sample.size(), kMostCompared))) {
+      const std::vector<Time> results = damage_.paths().result_times(input, damage_.result.output);
+      if (results.empty()) continue;
+      for (const PathStep* step : damage_.paths().of(input))
+        if (usual.matches(*step, around_) && step->at <= results.front() && !has_sequel(*step, results.front()))
+          return true;
+    }
+    return false;
+  }
+
   bool was_complete_before(Time failure) const {
     const PathStep* const acknowledgement = handling_->acknowledgement();
     if (acknowledgement != nullptr && acknowledgement->at > failure) return false;
-    if (around_.death_of(write_->by) < failure) return false;
+    // A process that died with the service may still have had work to do.
+    if (queue_ == nullptr && around_.death_of(write_->by) < failure + 100_ms) return false;
     const Duration usual_time = damage_.usual().time_to_result(damage_.result.output).value_or(0_s);
     if (queue_ == nullptr && failure > write_->answered + usual_time * 2 + kLongestUnseen) return false;
-    if (has_sequel(*write_, failure)) return true;
+    if (has_sequel(*write_, failure) || needs_no_sequel()) return true;
     const auto first = std::ranges::find_if(damage_.paths().writes_of(write_->by), [&](const PathStep* each) {
       return each->message->connection == write_->message->connection;
     });
@@ -153,6 +198,7 @@ class ServiceLoss {
   const UsualStep* queue_ = seen_ == Time::never() ? missing_delivery(damage_.accounts, damage_.input()) : nullptr;
   const Handling* handling_ = nullptr;
   const PathStep* write_ = nullptr;
+  bool is_ambiguous_ = false;  // several services had the input, and failed
   const ProcessEvent* failure_ = nullptr;
   Narrative narrative_{damage_.paths(), name_};
 };

@@ -58,7 +58,7 @@ class StallAccount {
       }
       if (node_ == kNoNode) node_ = last->process().node;
       narrative_.show(*last->delivery);
-      narrative_.say(fmt::format("{} was last delivered to {} at {}, and never acknowledged", name,
+      narrative_.say(fmt::format("{} was last delivered to {} at {}, and no acknowledgement of it took effect", name,
                                  around_.name(last->process().node), time_text(last->delivery->at)));
       return true;
     }
@@ -104,12 +104,16 @@ class StallAccount {
     for (const Exchange* request : requests) last_of_kind[kind_of(*request)] = request;
     std::vector<std::string> still;
     const Exchange* stopped = nullptr;
-    for (const auto& [kind, request] : last_of_kind)
-      if (request->at >= lately)
+    const Exchange* latest = nullptr;  // of the kinds that it no longer sends
+    for (const auto& [kind, request] : last_of_kind) {
+      if (request->at >= lately) {
         still.push_back(kind);
-      else if (stopped == nullptr || rank_of(*request) > rank_of(*stopped))
-        stopped = request;
-    narrative_.note(record_.ending.ended, node_, still.empty() ? "is silent" : "still makes no progress");
+        continue;
+      }
+      if (stopped == nullptr || rank_of(*request) > rank_of(*stopped)) stopped = request;
+      if (latest == nullptr || request->at > latest->at) latest = request;
+    }
+    narrative_.note(record_.ending.ended, node_, still.empty() ? "is silent" : "has sent no other kind of request");
     narrative_.decide(record_.ending.ended);
     if (tell_lost_server(process)) return "A process did not return to its server after an outage";
     if (stopped == nullptr ||
@@ -117,7 +121,7 @@ class StallAccount {
       narrative_.say(fmt::format("{} kept sending requests until the end", around_.name(node_)), false);
       return "A process keeps running without catching up";
     }
-    return tell_last_request(*stopped, still, record_.ending.ended - lately);
+    return tell_last_request(*stopped, *latest, still, record_.ending.ended - lately);
   }
 
   /// A request that failed and was never repeated says more than a later one. One that only got no reply says less,
@@ -128,10 +132,19 @@ class StallAccount {
     return {failed && request.at >= record_.first_fault() - 1_s, request.at};
   }
 
-  const char* tell_last_request(const Exchange& request, const std::vector<std::string>& still, Duration lately) {
+  const char* tell_last_request(const Exchange& request, const Exchange& latest, const std::vector<std::string>& still,
+                                Duration lately) {
     const std::string trouble = trouble_of(request, around_.reply_to(request));
     narrative_.show(request, request.api == kServiceApi ? "message" : request.api);
-    const std::string outage = narrative_.hindrance(around_.client_of(request), {request.at, request.at + 1_s});
+    std::string sequel;
+    for (const Downtime& down : around_.downtimes())
+      if (sequel.empty() && down.began->node == request.server && down.began->at <= request.at + 1_s &&
+          down.until() >= request.at)
+        sequel = fmt::format(" ({})", narrative_.downtime(down));
+    if (&latest != &request) {
+      narrative_.show(latest, latest.api == kServiceApi ? "message" : latest.api);
+      sequel += fmt::format(", its last {} followed at {}", kind_of(latest), time_text(latest.at));
+    }
     const std::string since =
         still.empty() ? fmt::format("it sent nothing in the last {}",
                                     remaining_since(around_.requests_of(around_.client_of(request)).back()->at))
@@ -139,10 +152,9 @@ class StallAccount {
             ? "it never sent another"
             : fmt::format("in the last {} it sent only {}", for_people(lately), joined_clauses(still));
     narrative_.say(fmt::format("The last {} of {}, at {}, {}{}, and {}", kind_of(request), around_.name(node_),
-                               time_text(request.at), trouble.empty() ? "was answered" : trouble,
-                               outage.empty() || outage.starts_with("a ") ? "" : " (" + outage + ")", since));
+                               time_text(request.at), trouble.empty() ? "was answered" : trouble, sequel, since));
     if (rank_of(request).first) return "A request failed, and its process never repeated it";
-    return still.empty() ? "A process fell silent" : "A process stopped working, but keeps its connections alive";
+    return still.empty() ? "A process fell silent" : "A process is alive, but sends only some of its earlier requests";
   }
 
   /// A server that the process used until it went down, and not since it came back.

@@ -74,6 +74,9 @@ class ValueAccount {
   }
   std::string title(std::string_view reason) const { return fmt::format("A result is {} {}", damage_text(), reason); }
 
+  /// Later deliveries are not counted.
+  std::string until_result() const { return written_ == Time::never() ? "" : " by " + time_text(written_); }
+
   void show_delivery(const Delivery& delivery) {
     narrative_.rename_subject(place_text(paths_.record().input[delivery.second]));
     narrative_.show(*delivery.first);
@@ -172,8 +175,8 @@ class ValueAccount {
     else if (read == 0)
       narrative_.say(fmt::format("None of {} had been read before; {}", inputs_name(), outcome()));
     else
-      narrative_.say(fmt::format("Of {}, {} had been read before, and {} of those came again; {}", inputs_name(), read,
-                                 share_text(again), outcome()));
+      narrative_.say(fmt::format("Of {}, {} had been read before, and {} of those came again{}; {}", inputs_name(),
+                                 read, share_text(again), until_result(), outcome()));
     return narrative_.finish(title("after a restart of the job"), kNoNode);
   }
 
@@ -249,10 +252,11 @@ class ValueAccount {
     const size_t again = count_inputs(is_held, [&](const Delivery& each) { return each.first->at > change.last->at; });
     const std::string share =
         held == 1 ? "It was" : fmt::format("{} of those {}", share_text(again, held), again > 1 ? "were" : "was");
-    narrative_.say(
-        fmt::format("{}{} delivered again, and {}", share, held == 1 && again == 0 ? " not" : "", outcome()));
-    return narrative_.finish(title(again == 0 ? "after its inputs changed hands without a replay"
-                                              : "after some of its inputs were delivered again"),
+    narrative_.say(fmt::format("{}{} delivered again{}, and {}", share, held == 1 && again == 0 ? " not" : "",
+                               until_result(), outcome()));
+    if (again == 0) return narrative_.finish(title("after its inputs changed hands without a replay"), holder.node);
+    return narrative_.finish(title(again < held ? "after its inputs changed hands with only a partial replay"
+                                                : "after its inputs were delivered again"),
                              holder.node);
   }
 
@@ -285,11 +289,14 @@ class ValueAccount {
     show_delivery(shown);
     narrative_.decide(delivery);
     const std::string& name = around_.name(delivery.node);
+    const bool sent_twice =
+        std::ranges::count(paths_.record().faults.ledger, "duplicate", &faults::LedgerEntry::kind) != 0;
     if (repeated != nullptr)
       narrative_.say(fmt::format("Of {}, {} came more than once, the last to {}", inputs_name(), again, name));
     else
-      narrative_.say(
-          fmt::format("The input of {} went to {}, and the record shows no repeated delivery", result_name(), name));
+      narrative_.say(fmt::format("The input of {} went to {}, and {}", result_name(), name,
+                                 sent_twice ? "the scenario sends some inputs twice"
+                                            : "the record shows no repeated delivery" + until_result()));
     const JobStep* const late = around_.first_job_step(JobStep::Kind::kLateRecords, {});
     const std::string context = late != nullptr
                                     ? narrative_.job_did(*late)
@@ -297,6 +304,7 @@ class ValueAccount {
     narrative_.say(context.empty() ? outcome() : fmt::format("Meanwhile {}; {}", context, outcome()),
                    damage_.carriers.empty());
     return narrative_.finish(title(repeated != nullptr ? "after some of its inputs were delivered again"
+                                   : sent_twice        ? "after some inputs were sent twice"
                                                        : "although its input was delivered as usual"),
                              delivery.node);
   }

@@ -71,7 +71,9 @@ bool has_new_term(std::string_view sentence, const std::string& account) {
 /// adds only its sentences from the first to the last that has a term which the account lacks.
 std::string further_facts(const scenarios::FailureCause& known, const Account& account) {
   const bool has_same_events = std::ranges::any_of(known.steps, [&](const scenarios::DiagramStep& step) {
-    return step.decisive && std::ranges::count(account.steps, step.at, &scenarios::DiagramStep::at) != 0;
+    return step.decisive && std::ranges::any_of(account.steps, [&](const scenarios::DiagramStep& own) {
+             return own.at <= step.at + 1_ms && step.at <= own.at + 1_ms;
+           });
   });
   std::vector<std::string_view> sentences = sentences_in(known.story);
   // The findings above the cause already say what is wrong, and why the wait ended.
@@ -112,9 +114,11 @@ scenarios::FailureCause cause_with_pattern(const Account& account, scenarios::Fa
     cause.pattern = pattern->name;
     cause.cure = pattern->cure;
   }
-  if (account.service.empty() && found.title != kUnknownCause.title) {
+  // The account names one process, which says more than a choice of programs.
+  const std::string place = found.title.substr(0, found.title.find(": "));
+  if (account.service.empty() && place != kUnknownCause.title && place.find(" or ") == std::string::npos) {
     cause.title.front() = static_cast<char>(std::tolower(static_cast<unsigned char>(cause.title.front())));
-    cause.title = fmt::format("{}: {}", found.title.substr(0, found.title.find(": ")), cause.title);
+    cause.title = fmt::format("{}: {}", place, cause.title);
   }
   return cause;
 }

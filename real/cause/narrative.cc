@@ -26,6 +26,15 @@ std::string transaction_text(const PathStep& step) {
   return end->outcome == InputStep::Outcome::kOk ? " in a committed transaction" : " in a transaction";
 }
 
+/// A failure that the client soon got over, such as a change of leader, would only mislead.
+bool was_made_up_for(const PathStep& failed, std::span<const PathStep* const> later, Time until) {
+  for (const PathStep* each : later) {
+    if (each->at > until + 1_s) break;
+    if (each->partition == failed.partition && trouble_of(*each).empty()) return true;
+  }
+  return false;
+}
+
 }  // namespace
 
 std::string time_text(Time at) { return to_string(at, 3); }
@@ -108,7 +117,8 @@ std::string Narrative::ending(const ProcessEvent& end) {
 }
 
 void Narrative::tell_end(const ProcessEvent* end) {
-  if (end != nullptr) tell(end->at, ending(*end));
+  // A kill at a message is recorded just before that message.
+  if (end != nullptr) tell(end->at + (end->kind == ProcessEvent::Kind::kEnded ? 5_ms : 0_s), ending(*end));
 }
 
 void Narrative::tell_pause(const Downtime* pause) {
@@ -177,6 +187,7 @@ std::string Narrative::hindrance(Incarnation process, TimeSpan period) {
     const std::string trouble = trouble_of(step);
     if (step.is_inferred() || trouble.empty() || (step.reply == nullptr && step.outcome != InputStep::Outcome::kFailed))
       continue;
+    if (was_made_up_for(step, {std::next(write), writes.end()}, period.to)) continue;
     show(*step.message, fmt::format("{} to {}", step.message->api, partition_name(step.partition)));
     return fmt::format("a write of {} to {} at {} {}", name, step.place, time_text(step.at), trouble);
   }

@@ -121,8 +121,8 @@ class AccountsTest(unittest.TestCase):
             "pipeline": "delivered from placed to billing-1, which acknowledged it",
             "causes/ignored-send-failure": "answered with NOT_ENOUGH_REPLICAS, and acknowledged it",
             "causes/dropped-at-rebalance": "acknowledged it and gave up orders/. to worker-2",
-            "causes/offset-reset": "never delivered.* went on with offset",
-            "causes/fresh-idempotency-key": "was killed.* delivered again to worker-1",
+            "causes/offset-reset": "never reached a worker.* went on with offset",
+            "causes/fresh-idempotency-key": "was killed.* delivered again at .* to worker-1",
             "causes/unsaved-state": "worker-1, which acknowledged .* SIGTERM.* delivered again",
             "causes/overtaken-retry": "behind the one .* NOT_ENOUGH_REPLICAS",
             "causes/no-reconnect": "broker-1 was down from 3.001 s to 23.001 s",
@@ -147,7 +147,7 @@ class AccountsTest(unittest.TestCase):
         delivery = next(each for each in parts(entries, "exchange") if each["reply"] and each["inputs"] == [0])
         insert(entries, "exchange", delivery | {"at_ns": 9000 * MS, "connection": 99})
         (cause,) = (each for each in judged(entries)[1] if each["pattern"] == "repeated-effect")
-        self.assertRegex(cause["account"], "Request 1 of orders .* was killed.* delivered again by rabbit-1")
+        self.assertRegex(cause["account"], "Request 1 of orders .* was killed.* delivered again at .* by rabbit-1")
 
     def test_the_switch_needs_a_record(self):
         done = subprocess.run([BINARY, "report", __file__, "--no-patterns"], text=True, capture_output=True, check=False)

@@ -77,7 +77,7 @@ class CauseGroupsTest(unittest.TestCase):
 
     def test_a_consumer_that_gave_up_in_an_outage_is_quoted_without_colours(self):
         cause = self.judged("causes/no-reconnect", "--html", "run.html")["real"]["cause"]
-        self.assertIn("broker-1 was down for 20.0 s", cause["story"])
+        self.assertIn("broker-1 was down from 3.001 s to 23.001 s", cause["story"])
         self.assertIn("ERROR [Connection] Connection error: connect ECONNREFUSED", cause["first_error"])
         for text in self.text, (self.folder / "run.html").read_text(), (self.folder / "run.json").read_text():
             self.assertNotIn("[31m", text)
@@ -101,14 +101,14 @@ class CauseGroupsTest(unittest.TestCase):
 
     def test_a_read_from_below_the_committed_offset_can_be_accepted(self):
         self.judged("causes/needless-replay")
-        self.assertIn("worker-1 fetched orders/2 from offset 0 just before it was told that 6 is committed", self.text)
+        self.assertRegex(self.text, "read from below the committed offset.* acknowledged it.* delivered again")
         entries = entries_of("causes/needless-replay")
         entries[0]["header"]["scenario"] += "expect: {accept: [needless-replay]}\n"
         self.assertEqual(self.judged(entries, code=0)["real"]["causes"], [])
 
     def test_a_flink_job_hears_of_its_checkpoint_its_connector_and_its_retries(self):
         cause = self.judged("causes/ignored-send-failure.flink")["real"]["cause"]
-        self.assertRegex(cause["story"], "gave up after 10 retries.* Flink completed checkpoint")
+        self.assertRegex(cause["story"], r"NOT_ENOUGH_REPLICAS \(11 times\).* The job completed checkpoint")
         self.assertRegex(cause["cure"], "`retries`.* flink-connector-kafka 3.2.0-1.19")
         self.assertNotIn("commit", cause["title"] + cause["story"] + cause["cure"])
 
