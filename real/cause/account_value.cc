@@ -200,9 +200,12 @@ class ValueAccount {
   std::optional<ChangeOfHands> last_change_of_hands() const {
     std::map<std::pair<Incarnation, TopicPartition>, const PathStep*> last;
     for (const auto& [delivery, input] : deliveries_) last[{delivery->by, delivery->partition}] = delivery;
-    if (const PathStep& own = *deliveries_.back().first; inputs_.size() == 1)
-      for (const PathStep* each : paths_.deliveries_like(own))
-        if (each->at < own.at && each->by != own.by) last[{each->by, each->partition}] = each;
+    if (const PathStep& own = *deliveries_.back().first; inputs_.size() == 1) {
+      const std::span<const PathStep* const> all = paths_.deliveries_like(own);
+      const auto other = std::find_if(all.rbegin(), all.rend(),
+                                      [&](const PathStep* each) { return each->at < own.at && each->by != own.by; });
+      if (other != all.rend()) last[{(*other)->by, (*other)->partition}] = *other;
+    }
     std::optional<ChangeOfHands> latest;
     for (const auto& [holder, delivery] : last)
       if (const std::optional<ChangeOfHands> change = change_after(*delivery);

@@ -123,7 +123,7 @@ class AccountsTest(unittest.TestCase):
             "causes/dropped-at-rebalance": "acknowledged it and gave up orders/. to worker-2",
             "causes/offset-reset": "never reached a worker.* went on with offset",
             "causes/fresh-idempotency-key": "was killed.* delivered again at .* to worker-1",
-            "causes/unsaved-state": "worker-1, which acknowledged .* SIGTERM.* delivered again",
+            "causes/unsaved-state": "worker-1, which got SIGTERM .* acknowledged 3 of them. 1 of those was delivered",
             "causes/overtaken-retry": "behind the one .* NOT_ENOUGH_REPLICAS",
             "causes/no-reconnect": "broker-1 was down from 3.001 s to 23.001 s",
             "causes/ignored-send-failure.flink": "NOT_ENOUGH_REPLICAS.* completed checkpoint 3",
@@ -150,7 +150,8 @@ class AccountsTest(unittest.TestCase):
         self.assertRegex(cause["account"], "Request 1 of orders .* was killed.* delivered again at .* by rabbit-1")
 
     def test_the_switch_needs_a_record(self):
-        done = subprocess.run([BINARY, "report", __file__, "--no-patterns"], text=True, capture_output=True, check=False)
+        done = subprocess.run([BINARY, "report", __file__, "--no-patterns"], text=True, capture_output=True,
+                              check=False)
         self.assertEqual(done.returncode, 2)
         self.assertIn("needs one run record", done.stderr)
 
