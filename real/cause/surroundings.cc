@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "env/counted.h"
 #include "real/record/flink_events.h"
 
 namespace wavetank::real {
@@ -26,7 +27,9 @@ std::vector<JobStep> job_steps_of(const std::vector<FlinkEvent>& events) {
       add(kCheckpoint, fmt::format("completed {} {}", each.name.substr(0, each.name.find('.')), each.number));
       steps.back().began = triggered.try_emplace(each.number, each.at).first->second;
     }
-    if (each.name == "window.late") add(kLateRecords, "dropped records as late in " + each.detail);
+    if (each.name == "window.late")
+      add(kLateRecords,
+          fmt::format("dropped {} as late in {}", quantity(static_cast<uint64_t>(each.number), "record"), each.detail));
     if (each.name == "job.failed" || each.name == "task.failed")
       add(kFailure, fmt::format("{} with `{}`", each.name == "job.failed" ? "failed permanently" : "had a task fail",
                                 each.detail));

@@ -69,7 +69,7 @@ class RecordTest(unittest.TestCase):
                    if each.get("event", {}).get("text", "").startswith("task.running")]
         running[-1]["text"] = "window.late 3: count/0"
         self.assertEqual(self.judged(1, entries)["real"]["cause"]["pattern"], "late-records")
-        self.assertIn("restarted from checkpoint 4. Flink then dropped 3 records as late (3 in count/0)", self.text)
+        self.assertRegex(self.text, "restarted from checkpoint 4 .* dropped 3 records as late in count/0")
         [each["input"] for each in entries if "input" in each][-1]["event_time_ms"] -= 60_000
         self.assertEqual(self.judged(6, entries)["findings"]["exactly-once"]["verdict"], "waived")
 
