@@ -9,6 +9,7 @@
 #include <map>
 #include <utility>
 
+#include "env/counted.h"
 #include "faults/waiver.h"
 #include "real/cause/story.h"
 #include "real/flink/analysis/events.h"
@@ -226,7 +227,9 @@ std::vector<JobStep> flink_job_steps(const Record& record) {
       add(kCheckpoint, fmt::format("completed {} {}", each.name.substr(0, each.name.find('.')), each.number));
       steps.back().began = triggered.try_emplace(each.number, each.at).first->second;
     }
-    if (each.name == "window.late") add(kLateRecords, "dropped records as late in " + each.detail);
+    if (each.name == "window.late")
+      add(kLateRecords,
+          fmt::format("dropped {} as late in {}", quantity(static_cast<uint64_t>(each.number), "record"), each.detail));
     if (each.name == "job.failed" || each.name == "task.failed")
       add(kFailure, fmt::format("{} with `{}`", each.name == "job.failed" ? "failed permanently" : "had a task fail",
                                 each.detail));
