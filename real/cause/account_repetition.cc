@@ -150,8 +150,9 @@ class RepetitionAccount {
     if (first_.write != nullptr) narrative_.tell_writes({first_.write});
     narrative_.tell_acknowledgement(until_again);
     if (const PathStep* const sent = until_again.acknowledgement(); sent != nullptr && sent->in_transaction) {
-      const Time committed = sent->transaction_end->at + sent->transaction_end->message->delay;
-      if (committed > again_.at) narrative_.tell(committed, "ended that transaction only at " + time_text(committed));
+      const Exchange* const reply = sent->transaction_end->reply;
+      if (reply != nullptr && reply->at > again_.at)
+        narrative_.tell(again_.at, "had no reply to that commit by " + time_text(again_.at));
     }
     narrative_.tell_pause(around_.pause_in(delivery.node, {delivery.at, again_.at}));
     if (const ProcessEvent* const end = around_.end_of(delivery.by); end != nullptr && end->at <= again_.at)

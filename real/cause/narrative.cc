@@ -187,6 +187,8 @@ std::string Narrative::hindrance(Incarnation process, TimeSpan period) {
     const std::string trouble = trouble_of(step);
     if (step.is_inferred() || trouble.empty() || (step.reply == nullptr && step.outcome != InputStep::Outcome::kFailed))
       continue;
+    // A write that was only under way at the death of its process has held up nothing.
+    if (step.outcome != InputStep::Outcome::kFailed && step.reply->at >= around_.death_of(process)) continue;
     if (was_made_up_for(step, {std::next(write), writes.end()}, period.to)) continue;
     show(*step.message, fmt::format("{} to {}", step.message->api, partition_name(step.partition)));
     return fmt::format("a write of {} to {} at {} {}", name, step.place, time_text(step.at), trouble);
