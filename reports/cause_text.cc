@@ -23,7 +23,17 @@ std::string step_line(const scenarios::DiagramStep& step) {
                      parties, step.text, step.kind == kLostMessage ? " (lost)" : "");
 }
 
+/// Whether the account has the worker, and the time with which the moment ends.
+bool tells_whereabouts(const scenarios::FailureCause& cause) {
+  const size_t time = cause.moment.rfind(" at ");
+  return time != std::string::npos && cause.account.find(cause.moment.substr(time)) != std::string::npos &&
+         cause.account.find(cause.node) != std::string::npos;
+}
+
 std::string extent_of(const std::vector<const scenarios::FailureCause*>& groups) {
+  if (const scenarios::FailureCause& only = *groups.front();
+      groups.size() == 1 && only.results > 0 && tells_whereabouts(only))
+    return fmt::format("It concerns {}.", counted(only.results, "result"));
   std::vector<std::string> parts;
   uint64_t unnamed = 0;
   for (const scenarios::FailureCause* group : groups) {

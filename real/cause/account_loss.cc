@@ -198,7 +198,9 @@ class LossAccount {
                                              output.empty() ? "the output" : output);
     std::string again = delivery_.of_call ? "" : ", and it was never delivered again";
     if (!again.empty() && &handling_ != &handlings_.back()) again += " to " + around_.role(delivery_.node);
-    if (context.empty())
+    if (context.empty() && has_failed_write && !again.empty() && seen_ == Time::never() && other_output().empty())
+      narrative_.say(again.substr(std::string_view(", and ").size()));
+    else if (context.empty())
       narrative_.say(result + again);
     else
       narrative_.say(fmt::format("{}; {}{}", context, result, again),

@@ -173,7 +173,13 @@ class RepetitionAccount {
     const JobStep* const restart = around_.last_job_step(JobStep::Kind::kRestart, {earlier.at, again_.at});
     std::string before = restart != nullptr ? narrative_.job_did(*restart) : "";
     if (before.empty() && again_.is_inferred()) before = narrative_.hindrance(earlier.by, {earlier.at, again_.at});
-    if (second_.write != nullptr) narrative_.tell_writes({second_.write});
+    if (second_.write != nullptr && first_.write != nullptr && !second_.write->is_inferred() &&
+        second_.write->place == first_.write->place && second_.write->may_have_effect()) {
+      narrative_.show(*second_.write);
+      narrative_.tell(second_.write->at, "wrote it again");
+    } else if (second_.write != nullptr) {
+      narrative_.tell_writes({second_.write});
+    }
     narrative_.decide(second_.write != nullptr ? *second_.write : again_);
     if (second_.write == nullptr) show_calls();
     narrative_.say(fmt::format("{}it {}{}", before.empty() ? "" : before + ", and ",

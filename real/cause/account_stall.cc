@@ -58,7 +58,7 @@ class StallAccount {
       }
       if (node_ == kNoNode) node_ = last->process().node;
       narrative_.show(*last->delivery);
-      narrative_.say(fmt::format("{} was last delivered to {} at {}, and no acknowledgement of it took effect", name,
+      narrative_.say(fmt::format("{} went to {} at {}, and is still unacknowledged", name,
                                  around_.name(last->process().node), time_text(last->delivery->at)));
       return true;
     }
@@ -141,10 +141,7 @@ class StallAccount {
       if (sequel.empty() && down.began->node == request.server && down.began->at <= request.at + 1_s &&
           down.until() >= request.at)
         sequel = fmt::format(" ({})", narrative_.downtime(down));
-    if (&latest != &request) {
-      narrative_.show(latest, latest.api == kServiceApi ? "message" : latest.api);
-      sequel += fmt::format(", its last {} followed at {}", kind_of(latest), time_text(latest.at));
-    }
+    narrative_.show(latest, latest.api == kServiceApi ? "message" : latest.api);
     const std::string since =
         still.empty() ? fmt::format("it sent nothing in the last {}",
                                     remaining_since(around_.requests_of(around_.client_of(request)).back()->at))
