@@ -150,8 +150,9 @@ class RepetitionAccount {
     if (first_.write != nullptr) narrative_.tell_writes({first_.write});
     narrative_.tell_acknowledgement(until_again);
     if (const PathStep* const sent = until_again.acknowledgement(); sent != nullptr && sent->in_transaction) {
-      const Time committed = sent->transaction_end->at + sent->transaction_end->message->delay;
-      if (committed > again_.at) narrative_.tell(committed, "ended that transaction only at " + time_text(committed));
+      const Exchange* const reply = sent->transaction_end->reply;
+      if (reply != nullptr && reply->at > again_.at)
+        narrative_.tell(again_.at, "had no reply to that commit by " + time_text(again_.at));
     }
     narrative_.tell_pause(around_.pause_in(delivery.node, {delivery.at, again_.at}));
     if (const ProcessEvent* const end = around_.end_of(delivery.by); end != nullptr && end->at <= again_.at)
@@ -172,7 +173,13 @@ class RepetitionAccount {
     const JobStep* const restart = around_.last_job_step(JobStep::Kind::kRestart, {earlier.at, again_.at});
     std::string before = restart != nullptr ? narrative_.job_did(*restart) : "";
     if (before.empty() && again_.is_inferred()) before = narrative_.hindrance(earlier.by, {earlier.at, again_.at});
-    if (second_.write != nullptr) narrative_.tell_writes({second_.write});
+    if (second_.write != nullptr && first_.write != nullptr && !second_.write->is_inferred() &&
+        second_.write->place == first_.write->place && second_.write->may_have_effect()) {
+      narrative_.show(*second_.write);
+      narrative_.tell(second_.write->at, "wrote it again");
+    } else if (second_.write != nullptr) {
+      narrative_.tell_writes({second_.write});
+    }
     narrative_.decide(second_.write != nullptr ? *second_.write : again_);
     if (second_.write == nullptr) show_calls();
     narrative_.say(fmt::format("{}it {}{}", before.empty() ? "" : before + ", and ",
