@@ -2,8 +2,10 @@
 #pragma once
 
 #include <memory>
+#include <optional>
+#include <vector>
 
-#include "real/record/record.h"
+#include "real/record/job_step.h"
 
 namespace wavetank::real {
 
@@ -23,6 +25,8 @@ class Analysis {
   virtual const Review& review() const = 0;
   /// The known causes of failures. `calls` must outlive the result.
   virtual std::unique_ptr<Patterns> patterns(const Calls& calls) const = 0;
+  /// Ascending in time. Nothing unless an engine runs the user's code.
+  virtual std::optional<std::vector<JobStep>> job_steps(const Record& /*record*/) const { return std::nullopt; }
 };
 
 /// Flink's for a Flink job, or else Kafka's if the run has brokers, or else the default for any TCP service. It lasts

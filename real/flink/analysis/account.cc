@@ -9,6 +9,7 @@
 #include <map>
 #include <utility>
 
+#include "env/counted.h"
 #include "faults/waiver.h"
 #include "real/cause/story.h"
 #include "real/flink/analysis/events.h"
@@ -208,6 +209,40 @@ std::string flink_settings_text(const RecordHeader& header) {
       "Flink {} ran with the job's own settings{}. The brokers' transaction.max.timeout.ms defaults to 1 h here, not "
       "to 15 min.",
       header.flink_version, header.replaced_settings.empty() ? "" : keys);
+}
+
+/// A restart counts only if a task then ran: others lack a worker, or look for a checkpoint before a savepoint.
+std::vector<JobStep> flink_job_steps(const Record& record) {
+  const std::vector<FlinkEvent> events = flink_events(record);
+  using enum JobStep::Kind;
+  std::vector<JobStep> steps;
+  std::map<int64_t, Time> triggered;
+  const FlinkEvent* deployment = nullptr;
+  for (const FlinkEvent& each : events) {
+    const auto add = [&](JobStep::Kind kind, std::string clause) {
+      steps.push_back({kind, each.at, each.at, each.node, std::move(clause)});
+    };
+    if (each.name.ends_with("point.triggered")) triggered[each.number] = each.at;
+    if (each.name.ends_with("point.completed")) {
+      add(kCheckpoint, fmt::format("completed {} {}", each.name.substr(0, each.name.find('.')), each.number));
+      steps.back().began = triggered.try_emplace(each.number, each.at).first->second;
+    }
+    if (each.name == "window.late")
+      add(kLateRecords,
+          fmt::format("dropped {} as late in {}", quantity(static_cast<uint64_t>(each.number), "record"), each.detail));
+    if (each.name == "job.failed" || each.name == "task.failed")
+      add(kFailure, fmt::format("{} with `{}`", each.name == "job.failed" ? "failed permanently" : "had a task fail",
+                                each.detail));
+    if (each.name == "job.deploying" && each.at >= Time{}) deployment = &each;
+    if (each.name != "task.restoring" || deployment == nullptr) continue;
+    const FlinkEvent& restart = *std::exchange(deployment, nullptr);
+    const char* const source = restart.detail.ends_with("savepoint") ? "savepoint" : "checkpoint";
+    steps.push_back({kRestart, restart.at, restart.at, restart.node,
+                     restart.number == 0 ? "restarted without a checkpoint"
+                                         : fmt::format("restarted from {} {}", source, restart.number)});
+  }
+  std::ranges::stable_sort(steps, {}, &JobStep::at);
+  return steps;
 }
 
 }  // namespace wavetank::real

@@ -8,7 +8,6 @@
 #include "real/cause/story.h"
 #include "real/cause/trail.h"
 #include "real/flink/analysis/events.h"
-#include "real/progress/obstacles.h"
 
 namespace wavetank::real {
 
@@ -32,9 +31,7 @@ class FlinkCauses {
   FlinkCauses& operator=(const FlinkCauses&) = delete;
 
   Explanation of_damage(const Trail& trail) const;
-  scenarios::FailureCause of_stall(const Obstacle& obstacle) const;
-  /// Tells the job's first recovery, and then `text`.
-  scenarios::FailureCause unknown(const std::string& text) const;
+  Explanation of_stall() const;
 
  private:
   Explanation swallowed_send(const Trail& trail) const;
