@@ -248,7 +248,7 @@ scenarios::RunResult RealRuns::run_one(const scenarios::Scenario& scenario, uint
       static_cast<uint32_t>(std::clamp<size_t>(batch.scenarios.size() * batch.seeds.size(), 1, jobs_for(batch)));
   options.burst = batch.input_of(seed) == real::InputVariant::kBurst;
   if (batch.archives != nullptr && seed == batch.seeds.back())
-    options.platform = batch.archives->observing(options.platform);
+    options.platforms.wall_time = batch.archives->observing(options.platforms.wall_time);
   options.minimal_environment = scenario.reproduces.environment == "minimal";
   const std::string title = escape::terminal(fmt::format("{}, seed {}", scenario.name, seed));
   ::dprintf(terminal_.number(), "real run: %s%s\n", title.c_str(),

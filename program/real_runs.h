@@ -69,7 +69,9 @@ class RealRuns {
   /// Whether the next runs in wall time pass their brokers on to later ones.
   void keep_brokers(bool keep);
   /// Until the next keep_brokers(), the programs' JVMs start from these archives.
-  void share_classes(const real::ClassArchives& archives) { options_.platform = archives.sharing(options_.platform); }
+  void share_classes(const real::ClassArchives& archives) {
+    options_.platforms.wall_time = archives.sharing(options_.platforms.wall_time);
+  }
   Time test_began() const { return test_began_; }
   Duration budget() const { return budget_; }
   Duration longest_error() const { return longest_error_; }
