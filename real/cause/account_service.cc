@@ -81,6 +81,11 @@ class ServiceLoss {
     // The first of several messages with the id may be only a query.
     const auto is_alike = [&](const PathStep* each) { return usual->matches(*each, around_); };
     if (static_cast<size_t>(std::ranges::count_if(handling_->writes, is_alike)) < usual->times) return false;
+    // After a disk error, a server may answer every write with an error, and no longer touch its disk.
+    const auto is_earlier_error = [&](const DiskEvent& each) {
+      return each.kind == DiskEvent::Kind::kFailed && each.node == write_->server && each.at <= write_->answered;
+    };
+    if (std::ranges::any_of(around_.record().disks, is_earlier_error)) return false;
     const TimeSpan writing{handling_->delivery->at, write_->answered};
     return Narrative(damage_.paths(), "").hindrance(write_->by, writing).empty();
   }

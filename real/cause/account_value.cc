@@ -254,7 +254,8 @@ class ValueAccount {
                                narrative_.take_clauses()));
     const size_t again = count_inputs(is_held, [&](const Delivery& each) { return each.first->at > change.last->at; });
     const std::string share =
-        held == 1 ? "It was" : fmt::format("{} of those {}", share_text(again, held), again > 1 ? "were" : "was");
+        held == 1 ? "It was"
+                  : fmt::format("{} of the {} {}", share_text(again, held), held, again > 1 ? "were" : "was");
     narrative_.say(fmt::format("{}{} delivered again{}, and {}", share, held == 1 && again == 0 ? " not" : "",
                                until_result(), outcome()));
     if (again == 0) return narrative_.finish(title("after its inputs changed hands without a replay"), holder.node);

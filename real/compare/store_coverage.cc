@@ -69,20 +69,24 @@ bool is_queue_of(const Record& record, const std::string& service, NodeId server
            nodes[each.server].role != service;
   };
   if (std::ranges::any_of(record.exchanges, calls_another)) return false;
-  std::map<uint32_t, size_t> writes;  // by input
-  std::set<uint32_t> passed_on;
-  for (const InputStep& step : steps_of(record)) {
-    if (nodes[step.server].role != service) continue;
-    const RecordedNode& client = nodes[step.node];
-    for (const uint32_t input : step.inputs) {
-      if (step.kind == InputStep::Kind::kWrite && client.role == role) ++writes[input];
-      if (step.kind == InputStep::Kind::kDeliver && client.is_program() && client.role != role) passed_on.insert(input);
-    }
+  // A statement without the id, such as an UPDATE after an INSERT, is a further part too.
+  std::map<uint32_t, size_t> parts;                  // by input
+  std::map<uint32_t, std::vector<uint32_t>> latest;  // the inputs of each connection's last write
+  for (const Exchange& each : record.exchanges) {
+    if (each.reply || each.at < Time{} || nodes[each.client].role != role) continue;
+    if (!each.inputs.empty()) latest[each.connection] = each.inputs;
+    for (const uint32_t input : latest[each.connection]) ++parts[input];
   }
+  std::set<uint32_t> passed_on;
+  for (const InputStep& step : steps_of(record))
+    if (const RecordedNode& client = nodes[step.node]; step.kind == InputStep::Kind::kDeliver &&
+                                                       nodes[step.server].role == service && client.is_program() &&
+                                                       client.role != role)
+      passed_on.insert(step.inputs.begin(), step.inputs.end());
   // A fault can make the server repeat a message, or lose it.
   const auto plain = std::ranges::count_if(
-      writes, [&](const auto& entry) { return entry.second == 1 && passed_on.contains(entry.first); });
-  return plain * 2 > std::ssize(writes);
+      parts, [&](const auto& entry) { return entry.second == 1 && passed_on.contains(entry.first); });
+  return plain * 2 > std::ssize(parts);
 }
 
 }  // namespace

@@ -79,9 +79,8 @@ std::vector<int64_t> end_offsets(rd_kafka_t* client, const std::vector<TopicPart
 }
 
 /// Over all topics, because a coordinator needs its partition of an internal one.
-std::string outage_of(rd_kafka_t* client, uint32_t min_in_sync) {
-  const auto metadata = cluster_metadata(client);
-  if (!metadata) return "no broker answers";
+std::string outage_of(const rd_kafka_metadata* metadata, uint32_t min_in_sync) {
+  if (metadata == nullptr) return "no broker answers";
   for (const rd_kafka_metadata_topic& topic : std::span(metadata->topics, metadata->topic_cnt))
     for (const rd_kafka_metadata_partition& each : std::span(topic.partitions, topic.partition_cnt)) {
       if (each.leader < 0)
@@ -91,6 +90,14 @@ std::string outage_of(rd_kafka_t* client, uint32_t min_in_sync) {
         return fmt::format("{}/{} has fewer than {} in-sync replicas", topic.topic, each.id, min_in_sync);
     }
   return {};
+}
+
+std::vector<std::string> unreplicated_topics(const rd_kafka_metadata& metadata) {
+  std::vector<std::string> names;
+  for (const rd_kafka_metadata_topic& topic : std::span(metadata.topics, metadata.topic_cnt))
+    if (topic.partition_cnt > 0 && topic.partitions[0].replica_cnt == 1) names.emplace_back(topic.topic);
+  std::ranges::sort(names);
+  return names;
 }
 
 std::vector<scenarios::ClientFact> message_headers(const rd_kafka_message_t* message) {
@@ -184,7 +191,9 @@ void KafkaAdmin::add_offsets(Survey& survey, const std::string& group) {
 
 /// The offsets come first: a transaction that commits them in between then shows as unread output, and not the reverse.
 Survey KafkaAdmin::complete(Survey survey, const std::set<std::string>& groups, uint32_t min_in_sync) {
-  survey.outage = outage_of(uncommitted_, min_in_sync);
+  const auto metadata = cluster_metadata(uncommitted_);
+  survey.outage = outage_of(metadata.get(), min_in_sync);
+  if (metadata) survey.unreplicated = unreplicated_topics(*metadata);
   for (const std::string& group : groups) add_offsets(survey, group);
   std::vector<TopicPartition> partitions;
   for (const PartitionState& state : survey.partitions) partitions.push_back(state.partition);

@@ -222,6 +222,7 @@ struct Survey {
   std::vector<NodeId> absent;         ///< nodes that a permanent fault keeps down or cuts off
   std::string waiting_requests = {};  ///< which input the application has not answered, and why
   NodeId awaited_server = kNoNode;
+  std::vector<std::string> unreplicated = {};  ///< the topics that have only one replica
 };
 
 struct Ending {
@@ -346,7 +347,7 @@ BOOST_DESCRIBE_STRUCT(PartitionState, (), (partition, end, stable, read, data_en
 BOOST_DESCRIBE_STRUCT(GroupOffset, (), (group, partition, offset))
 BOOST_DESCRIBE_STRUCT(Survey, (),
                       (at, input_complete, partitions, offsets, unanswered_groups, outage, absent, waiting_requests,
-                       awaited_server))
+                       awaited_server, unreplicated))
 BOOST_DESCRIBE_STRUCT(Ending, (), (input_ended, healed, caught_up, ended, survey))
 BOOST_DESCRIBE_STRUCT(StrictOutputs, (), (ordered, without_duplicates))
 BOOST_DESCRIBE_STRUCT(TopicSchema, (), (topic, text))

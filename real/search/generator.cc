@@ -4,11 +4,11 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <map>
 #include <set>
 
 #include "real/search/adapter.h"
 #include "real/search/breadth.h"
+#include "wavetank/hash.h"
 
 namespace wavetank::real {
 namespace {
@@ -51,19 +51,11 @@ FaultSet generate_faults(const SearchSubject& subject, const SearchScope& scope,
 }
 
 FaultSet shard_of(FaultSet set, uint32_t shard, uint32_t shards) {
-  std::map<CellName, size_t> sizes;
-  for (const Trial& trial : set.trials) sizes[trial.cell] += trial.standard ? 1 : 0;
-  std::vector<size_t> loads(shards);
-  std::set<CellName> foreign;
-  for (const Trial& trial : set.trials) {
-    const auto size = sizes.extract(trial.cell);
-    if (!size) continue;
-    const auto least = std::ranges::min_element(loads);
-    *least += size.mapped();
-    if (least - loads.begin() != shard - 1) foreign.insert(trial.cell);
-  }
-  std::erase_if(set.trials, [&](const Trial& trial) { return foreign.contains(trial.cell); });
-  std::erase_if(set.cells, [&](const scenarios::CoverageCell& cell) { return foreign.contains(CellName::of(cell)); });
+  const auto is_foreign = [&](const CellName& cell) {
+    return mix64(hash_name(cell.target + "/" + cell.kind)) % shards != shard - 1;
+  };
+  std::erase_if(set.trials, [&](const Trial& trial) { return is_foreign(trial.cell); });
+  std::erase_if(set.cells, [&](const scenarios::CoverageCell& cell) { return is_foreign(CellName::of(cell)); });
   return set;
 }
 

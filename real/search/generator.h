@@ -23,7 +23,8 @@ FaultSet generate_faults(const SearchSubject& subject, const SearchScope& scope,
                          SearchDepth depth = SearchDepth::kStandard);
 
 /// The part of `set` for one of `shards` searches, counted from 1. The trials of a cell stay together, so that each
-/// shard can tell whether its cells were hit.
+/// shard can tell whether its cells were hit. Only a cell's name decides its shard, because each shard measures the
+/// application anew, and may generate a few other trials.
 FaultSet shard_of(FaultSet set, uint32_t shard, uint32_t shards);
 
 /// `second` begins during `first` or during the recovery from it.

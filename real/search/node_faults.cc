@@ -87,6 +87,8 @@ class NodeFaults {
     };
     table_.add_row(FaultTable::Section::kNodes, target.row, column::kOfNodes);
     for (const auto& [kind, reason] : role_.exempt) exclude(kind.c_str(), reason, false);
+    if (is(Kind::kBroker) && !role_.called)
+      for (const char* kind : column::kOfNodes) exclude(kind, "nothing uses the brokers", false);
     if (is(Kind::kEndpoint))
       for (const char* kind : {column::kStop, column::kPower, column::kDisk})
         exclude(kind, "it is Wavetank's own stand-in, without a process or a disk", false);
@@ -153,13 +155,14 @@ class NodeFaults {
       if (kind == "pause") trial.shape = maker_.pair;
     }
     const Profile& profile = maker_.profile;
-    maker_
-        .add({one.row, column::kIsolation},
-             {fault_group::kMoves,
-              profile.in_group ? "a worker is cut off from the brokers beyond its session"
-                               : fmt::format("a worker is cut off for {}", format_option(profile.absence())),
-              {isolation(one, profile.absence())}})
-        .shape = maker_.pair;
+    Trial& cut =
+        maker_.add({one.row, column::kIsolation},
+                   {fault_group::kMoves,
+                    profile.in_group ? "a worker is cut off from the brokers beyond its session"
+                                     : fmt::format("a worker is cut off for {}", format_option(profile.absence())),
+                    {isolation(one, profile.absence())}});
+    cut.shape = maker_.pair;
+    cut.has_traffic = profile.in_group && has_traffic();  // any other worker may be a standby without a connection
 
     maker_.add(
         {all.row, column::kKill},
@@ -216,20 +219,28 @@ class NodeFaults {
 
   /// Many servers refuse writes after a disk error until an operator restarts them, so the plan does that.
   void add_disk_errors(const NodeTarget& target) const {
-    // A sink may write only when it commits.
-    const Duration lasting = 1_s * (std::min(maker_.profile.commit_period(), 60_s) / 1_s + 3);
-    const auto add_errors = [&](const std::string& what, const char* operation, const char* reason) {
-      const std::vector<Setting> settings{{"nodes", {target.nodes}}, {"operation", {operation}}, {"reason", {reason}}};
+    const auto add_errors = [&](const std::string& what, bool sync, Duration start, Duration lasting) -> Trial& {
+      const std::vector<Setting> settings{
+          {"nodes", {target.nodes}}, {"operation", {sync ? "sync" : "append"}}, {"reason", {sync ? "io" : "full"}}};
       Trial& trial = add(target, column::kDisk,
                          {fault_group::kDisks,
                           fmt::format("{} for {}", what, format_option(lasting)),
-                          {{"disk", {.at = kLead}, "fail_disk", settings, lasting}}});
+                          {{"disk", {.at = start}, "fail_disk", settings, lasting}}});
       if (is(Kind::kService))
         trial.faults.push_back(on_nodes("restart", after_start_of("disk", lasting), "kill", target.nodes, 1_s));
+      return trial;
     };
-    add_errors(fmt::format("the disk of {} is full", target.subject), "append", "full");
+    const std::string full = fmt::format("the disk of {} is full", target.subject);
+    // A sink may write only when it commits.
+    const Duration brief = 1_s * (std::min(maker_.profile.commit_period(), 60_s) / 1_s + 3);
+    add_errors(full, false, kLead, brief);
     if (role_.syncs && is(Kind::kProgram))
-      add_errors(fmt::format("each sync of {} fails", target.subject), "sync", "io");
+      add_errors(fmt::format("each sync of {} fails", target.subject), true, kLead, brief);
+    if (!target.all || is(Kind::kBroker)) return;
+    // Those can fall between two rare writes. This one covers the write that the fault-free run has shown.
+    Trial& first = add_errors(full + " from the start", false, 0_s, whole_seconds(role_.first_write * 2) + brief);
+    first.fresh = true;
+    first.has_traffic = !subject_.backlog;
   }
 
   /// A write is most exposed just after the commit that relies on it, so the power also fails there.

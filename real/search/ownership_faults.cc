@@ -34,7 +34,8 @@ class OwnershipFaults {
     table.add_row(FaultTable::Section::kOwnership, row, column::kOfOwnership);
     if (row != restarts_ && !profile_.in_group && profile_.workers < 2)
       for (const char* kind : column::kOfOwnership)
-        table.exclude({row, kind}, "it runs as one instance; if production has several, set its `count`", true);
+        table.exclude({row, kind}, "it runs as one instance; if production has several, give the scenario as many",
+                      true);
     if (!subject_.divisible) table.exclude({row, column::kIdle}, kNeedsPauses, true);
     table.explain({row, column::kSlowPeer}, "it calls no server through the proxy", false);
   }

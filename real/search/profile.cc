@@ -3,6 +3,7 @@
 
 #include <cmath>
 #include <set>
+#include <utility>
 
 #include "real/measurement.h"
 #include "real/record/flow.h"
@@ -60,10 +61,14 @@ void add_roles(const Record& record, Profile& profile) {
     else if (kind)
       profile.roles.push_back({node.role, *kind});
   }
+  for (const Exchange& each : record.exchanges)
+    if (each.server < record.header.nodes.size())
+      if (Profile::Role* const role = profile.role(record.header.nodes[each.server].role)) role->called = true;
   for (const DiskEvent& event : record.disks) {
     Profile::Role* const role = profile.role(record.header.nodes[event.node].role);
     if (role == nullptr) continue;
-    role->writes |= event.kind == DiskEvent::Kind::kWrites;
+    if (event.kind == DiskEvent::Kind::kWrites && !std::exchange(role->writes, true))
+      role->first_write = event.at - Time{};
     role->syncs |= event.kind == DiskEvent::Kind::kSyncs;
     if (event.kind == DiskEvent::Kind::kWritesOutside) role->outside = event.file;
   }

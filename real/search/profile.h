@@ -43,9 +43,11 @@ struct Profile {
     std::string name;
     Kind kind = Kind::kService;
     uint32_t count = 1;
-    bool writes = false;       ///< files, while input flows; only virtual time shows that
-    bool syncs = false;        ///< likewise
-    std::string outside = {};  ///< a file that they write outside the run's folders
+    bool writes = false;        ///< files, while input flows; only virtual time shows that
+    bool syncs = false;         ///< likewise
+    std::string outside = {};   ///< a file that they write outside the run's folders
+    Duration first_write = {};  ///< after the input began
+    bool called = false;        ///< a node has sent them a request
     /// By the kind of fault: why these nodes cannot have it.
     std::map<std::string, std::string, std::less<>> exempt = {};
   };

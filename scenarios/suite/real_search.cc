@@ -30,7 +30,7 @@ std::vector<std::string> missed_cells(const RealSearch& search) {
   return doubts;
 }
 
-std::vector<std::string> search_doubts(const RealSearch& search) {
+std::vector<std::string> search_doubts(const RealSearch& search, bool is_shard) {
   using enum SearchedFault::State;
   std::vector<std::string> doubts;
   const auto is_left = [](const SearchedFault& fault) { return fault.standard && fault.state == kNotTried; };
@@ -38,7 +38,7 @@ std::vector<std::string> search_doubts(const RealSearch& search) {
     doubts.push_back(fmt::format(
         "{} of the {} {} faults were not tried; raise --budget, or use --resume, --shard or more cores", left,
         std::ranges::count(search.faults, true, &SearchedFault::standard), search.quick ? "quick" : "standard"));
-  else if (faults_in(search, kPassed) + faults_in(search, kKnown) == 0)
+  else if (faults_in(search, kPassed) + faults_in(search, kKnown) == 0 && !is_shard)  // its share may be empty
     doubts.emplace_back("no fault was injected and judged");
   size_t listed = 0;
   for (const SearchedFault& fault : search.faults)
@@ -56,7 +56,7 @@ void add_search_doubts(SuiteResult& suite) {
   for (const RealSearch& search : suite.real_searches) {
     const auto scenario = std::ranges::find(suite.scenarios, search.scenario, &ScenarioResult::name);
     if (search.found_after || scenario == suite.scenarios.end()) continue;
-    for (std::string& doubt : search_doubts(search)) {
+    for (std::string& doubt : search_doubts(search, !suite.shard.empty())) {
       scenario->reasons.push_back(std::move(doubt));
       if (scenario->conclusion == ScenarioResult::Conclusion::kPassed)
         scenario->conclusion = ScenarioResult::Conclusion::kInconclusive;

@@ -145,17 +145,19 @@ TEST(Generator, costly_runs_get_one_standard_fault_for_each_cell) {
   EXPECT_LT(set.whole, set.trials.size() * 2 / 3);
 }
 
-TEST(Generator, shards_share_out_whole_cells) {
+TEST(Generator, shards_share_out_whole_cells_and_agree_even_if_their_sets_differ) {
   const FaultSet set = generate_faults(transactional_subject(), {});
   std::map<CellName, uint32_t> owners;
   size_t sum = 0;
   for (uint32_t shard = 1; shard <= 4; ++shard) {
     const FaultSet own = shard_of(set, shard, 4);
     sum += own.trials.size();
-    EXPECT_LT(own.trials.size(), set.trials.size() / 3);
+    EXPECT_LT(own.trials.size(), set.trials.size() / 2);
     for (const Trial& trial : own.trials) EXPECT_EQ(owners.try_emplace(trial.cell, shard).first->second, shard);
   }
   EXPECT_EQ(sum, set.trials.size());
+  for (const Trial& trial : shard_of(generate_faults(transactional_subject("0"), {}), 2, 4).trials)
+    EXPECT_EQ(owners.at(trial.cell), 2U) << trial.description;
 }
 
 class QuickAgenda : public testing::Test {

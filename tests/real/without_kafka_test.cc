@@ -74,7 +74,8 @@ TEST(WithoutKafka, a_failed_request_can_leave_a_part_in_a_store_but_not_in_a_que
     record.input = {{.topic = "orders", .acknowledged = Time{}, .request = InputRequest{1, 0}},
                     {.topic = "orders", .request = InputRequest{2, 0}}};
     const std::string api(kServiceApi);
-    for (int i = 0; i < writes; ++i) record.exchanges.push_back({.client = 0, .server = 1, .api = api, .inputs = {0}});
+    record.exchanges.push_back({.client = 0, .server = 1, .api = api, .inputs = {0}});
+    for (int i = 1; i < writes; ++i) record.exchanges.push_back({.client = 0, .server = 1, .api = api});
     if (passed_on)
       record.exchanges.push_back({.client = 2, .server = 1, .connection = 1, .api = api, .reply = true, .inputs = {0}});
     if (also_elsewhere) record.exchanges.push_back({.client = 0, .server = 2, .connection = 2, .api = api});

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <filesystem>
 #include <map>
 #include <set>
 
@@ -82,14 +83,26 @@ void KafkaReview::excuse_faults(const Record& record, scenarios::RunResult& run)
         hit.insert(each.node);
     return std::ssize(hit) == std::ranges::count(nodes, NodeKind::kBroker, &RecordedNode::kind);
   };
-  if (!has_brokers(nodes) || scenarios::outcome_of(run.findings) == scenarios::Outcome::kHeld ||
-      std::ranges::none_of(record.disks, hits_all_brokers))
-    return;
-  const std::string reason = "every broker lost unsynced writes in a power failure, which Kafka does not survive";
+  // A partition's folder is named as its topic, with a dash and its number.
+  const auto hits_only_replica = [&](const DiskEvent& each) {
+    const auto is_in_topic = [&](const std::string& topic) {
+      const std::string folder = std::filesystem::path(each.file).parent_path().filename();
+      return folder.substr(0, folder.rfind('-')) == topic;
+    };
+    return each.kind == DiskEvent::Kind::kLost && nodes[each.node].kind() == NodeKind::kBroker &&
+           std::ranges::any_of(record.ending.survey.unreplicated, is_in_topic);
+  };
+  if (!has_brokers(nodes) || scenarios::outcome_of(run.findings) == scenarios::Outcome::kHeld) return;
+  const bool all = std::ranges::any_of(record.disks, hits_all_brokers);
+  if (!all && std::ranges::none_of(record.disks, hits_only_replica)) return;
+  const std::string reason = fmt::format("{} lost unsynced writes in a power failure, which Kafka does not survive",
+                                         all ? "every broker" : "the only replica of a topic");
   for (Finding& finding : run.findings)
     if (finding.verdict == Verdict::kViolated || finding.verdict == Verdict::kHolds)
       faults::waive_finding(finding, reason);
-  run.trouble = "The application is not to blame: " + reason + ".\nUse three brokers, and cut the power of one.\n";
+  run.trouble = fmt::format("The application is not to blame: {}.\n{}\n", reason,
+                            all ? "Use three brokers, and cut the power of one."
+                                : "Create the topic with the brokers' default number of replicas.");
 }
 
 }  // namespace wavetank::real

@@ -1,0 +1,25 @@
+// The power failures of brokers for which an application is not to blame.
+#include <gtest/gtest.h>
+
+#include "real/judge/review.h"
+#include "real/record/analysis.h"
+
+namespace wavetank::real {
+namespace {
+
+TEST(BrokerPower, a_loss_is_excused_only_if_it_has_hit_the_last_replica) {
+  const auto verdict = [](const char* unreplicated) {
+    Record record{{.nodes = {{"broker-1", "broker"}, {"broker-2", "broker"}, {"broker-3", "broker"}}}};
+    record.disks = {{.node = 0, .kind = DiskEvent::Kind::kLost, .file = "broker-1/data/paid-orders-2/0.log"}};
+    record.ending.survey.unreplicated = {unreplicated};
+    scenarios::RunResult run;
+    run.findings.emplace_back().verdict = Verdict::kViolated;
+    analysis_of(record.header).review().excuse_faults(record, run);
+    return run.findings.front().verdict;
+  };
+  EXPECT_EQ(verdict("paid-orders"), Verdict::kWaived);
+  EXPECT_EQ(verdict("paid"), Verdict::kViolated);
+}
+
+}  // namespace
+}  // namespace wavetank::real
