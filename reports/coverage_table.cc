@@ -61,6 +61,7 @@ class CoverageTabulator {
   std::string content_of(const scenarios::CoverageCell& cell) {
     if (cell.omission == scenarios::kBeyondTheSet)
       return use({"·", search_.quick ? "not in the quick set" : "left to a larger --budget"});
+    if (cell.omission == scenarios::kInAnotherShard) return use({"~", "in another shard"});
     if (!cell.omission.empty())
       return letter_of(place_in(reasons_, (cell.applies ? "not tried: " : "does not apply: ") + cell.omission));
     const auto state = scenarios::state_of_cell(search_, cell).value_or(scenarios::SearchedFault::State::kNotTried);
@@ -87,21 +88,54 @@ class CoverageTabulator {
   std::vector<std::string> reasons_;
 };
 
+void add_shard(const scenarios::RealSearch& shard, scenarios::RealSearch& whole) {
+  whole.faults.insert(whole.faults.end(), shard.faults.begin(), shard.faults.end());
+  for (const scenarios::CoverageCell& cell : shard.cells) {
+    const auto known = std::ranges::find_if(whole.cells, [&](const scenarios::CoverageCell& each) {
+      return each.target == cell.target && each.kind == cell.kind;
+    });
+    if (known == whole.cells.end())
+      whole.cells.push_back(cell);
+    else if (known->omission == scenarios::kInAnotherShard || cell.omission.empty())
+      *known = cell;
+  }
+  for (const std::string& limit : shard.limits)
+    if (std::ranges::count(whole.limits, limit) == 0) whole.limits.push_back(limit);
+  whole.runs += shard.runs;
+  whole.parallel_runs = std::max(whole.parallel_runs, shard.parallel_runs);
+  whole.quick |= shard.quick;
+  whole.standard_time =
+      whole.standard_time && shard.standard_time ? std::max(whole.standard_time, shard.standard_time) : std::nullopt;
+  if (!whole.found_after) whole.found_after = shard.found_after;
+}
+
 }  // namespace
 
 CoverageTables coverage_tables(const scenarios::RealSearch& search) { return CoverageTabulator(search).make(); }
 
-std::string quick_remark(const scenarios::SuiteResult& suite) {
-  if (std::ranges::none_of(suite.real_searches, &scenarios::RealSearch::quick)) return {};
-  size_t tried = 0;
-  std::map<std::string, uint64_t> wholes;  // the shards of a scenario share one set
+std::vector<scenarios::RealSearch> joined_searches(const scenarios::SuiteResult& suite) {
+  std::vector<scenarios::RealSearch> joined;
   for (const scenarios::RealSearch& search : suite.real_searches) {
-    tried += static_cast<size_t>(std::ranges::count(search.faults, true, &scenarios::SearchedFault::standard));
-    wholes[search.scenario] = search.whole_set;
+    const auto whole = std::ranges::find(joined, search.scenario, &scenarios::RealSearch::scenario);
+    if (whole != joined.end() && scenarios::is_shard(search))
+      add_shard(search, *whole);
+    else
+      joined.push_back(search);
   }
+  return joined;
+}
+
+std::string scope_of_searches(const scenarios::SuiteResult& suite) {
+  std::vector<std::string> scopes;
+  if (std::ranges::any_of(suite.real_searches, &scenarios::RealSearch::quick)) scopes.emplace_back("quick");
+  if (!suite.shard.empty()) scopes.push_back("shard " + suite.shard);
+  size_t tried = 0;
   uint64_t whole = 0;
-  for (const auto& [scenario, count] : wholes) whole += count;
-  return fmt::format("quick: {} of {} faults", tried, whole);
+  for (const scenarios::RealSearch& search : joined_searches(suite)) {
+    tried += static_cast<size_t>(std::ranges::count(search.faults, true, &scenarios::SearchedFault::standard));
+    whole += search.whole_set;
+  }
+  return scopes.empty() || whole == 0 ? "" : fmt::format("{}: {} of {} faults", fmt::join(scopes, ", "), tried, whole);
 }
 
 }  // namespace wavetank::reports

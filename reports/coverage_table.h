@@ -18,7 +18,10 @@ struct CoverageTables {
 /// No tables for the results of a release that had no cells.
 CoverageTables coverage_tables(const scenarios::RealSearch& search);
 
-/// "quick: 25 of 160 faults"; "" unless the searches of `suite` were quick.
-std::string quick_remark(const scenarios::SuiteResult& suite);
+/// The searches of `suite`, with the shards of each scenario as one.
+std::vector<scenarios::RealSearch> joined_searches(const scenarios::SuiteResult& suite);
+
+/// "quick: 25 of 160 faults", or "shard 1/2: 80 of 160 faults"; "" if the searches of `suite` had their whole sets.
+std::string scope_of_searches(const scenarios::SuiteResult& suite);
 
 }  // namespace wavetank::reports

@@ -198,7 +198,7 @@ std::string render_searches(const Contents& contents, const TerminalOptions& opt
   const scenarios::SuiteResult& suite = contents.suite;
   const Ink ink(options.color);
   std::string text;
-  for (const scenarios::RealSearch& search : suite.real_searches) text += "\n" + search_text(search, options);
+  for (const scenarios::RealSearch& search : joined_searches(suite)) text += "\n" + search_text(search, options);
   std::vector<std::string> lines = contract_sentences(suite);
   for (std::string& known : known_failure_sentences(suite)) lines.push_back(std::move(known));
   if (!lines.empty()) text += "\n";

@@ -60,7 +60,7 @@ SuiteVerdict verdict_of(const Contents& contents) {
     return {"Worse than before", "bad", codes::kDifferent};
   if (verdict.exit_code != codes::kHeld) return verdict;
   if (contents.comparison != nullptr && is_inconclusive(*contents.comparison)) return verdict_for(codes::kInconclusive);
-  verdict.scope = quick_remark(contents.suite);
+  verdict.scope = scope_of_searches(contents.suite);
   verdict.but = known_failures_remark(contents.suite);
   if (!verdict.but.empty()) return verdict;
   if (const scenarios::RunResult* dropped = most_dropped(contents.suite)) {

@@ -11,6 +11,12 @@ namespace wavetank::scenarios {
 
 /// The omission of a cell that has faults, but none in the part of the set that this search had to try.
 inline constexpr std::string_view kBeyondTheSet = "it is beyond this set";
+/// The omission of a cell that another shard tries.
+inline constexpr std::string_view kInAnotherShard = "it is in another shard";
+
+inline bool is_shard(const RealSearch& search) {
+  return std::ranges::count(search.cells, kInAnotherShard, &CoverageCell::omission) != 0;
+}
 
 /// The gravest state of its faults, where one that has passed outweighs those without effect. Nothing if it has none.
 inline std::optional<SearchedFault::State> state_of_cell(const RealSearch& search, const CoverageCell& cell) {

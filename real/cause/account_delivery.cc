@@ -33,6 +33,15 @@ class UndeliveredAccount {
     if (const PathStep* const lost = usual_.inferred ? lost_delivery() : nullptr) {
       narrative_.show(*lost);
       narrative_.decide(*lost);
+      const ProcessEvent* const end = around_.end_of(lost->by);
+      if (end != nullptr && lost->message != nullptr && end->at <= lost->message->at + lost->message->delay) {
+        narrative_.say(
+            fmt::format("{} sent {} to {}, but {} before it arrived, and it was never delivered again",
+                        around_.name(lost->server), subject, around_.name(lost->node), narrative_.node_did(*end)),
+            false);
+        return narrative_.finish("A consumer ended while an input was on its way to it", lost->node,
+                                 Departure::kConsumerEnded);
+      }
       narrative_.say(fmt::format("{} sent {} to {} in a message that never arrived, and never delivered it again",
                                  around_.name(lost->server), subject, around_.name(lost->node)),
                      false);

@@ -79,7 +79,7 @@ std::vector<int64_t> end_offsets(rd_kafka_t* client, const std::vector<TopicPart
 }
 
 /// Over all topics, because a coordinator needs its partition of an internal one.
-std::string outage_of(const rd_kafka_metadata* metadata, uint32_t min_in_sync) {
+std::string outage_of(const rd_kafka_metadata_t* metadata, uint32_t min_in_sync) {
   if (metadata == nullptr) return "no broker answers";
   for (const rd_kafka_metadata_topic& topic : std::span(metadata->topics, metadata->topic_cnt))
     for (const rd_kafka_metadata_partition& each : std::span(topic.partitions, topic.partition_cnt)) {
@@ -92,7 +92,7 @@ std::string outage_of(const rd_kafka_metadata* metadata, uint32_t min_in_sync) {
   return {};
 }
 
-std::vector<std::string> unreplicated_topics(const rd_kafka_metadata& metadata) {
+std::vector<std::string> unreplicated_topics(const rd_kafka_metadata_t& metadata) {
   std::vector<std::string> names;
   for (const rd_kafka_metadata_topic& topic : std::span(metadata.topics, metadata.topic_cnt))
     if (topic.partition_cnt > 0 && topic.partitions[0].replica_cnt == 1) names.emplace_back(topic.topic);

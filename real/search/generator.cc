@@ -8,6 +8,7 @@
 
 #include "real/search/adapter.h"
 #include "real/search/breadth.h"
+#include "scenarios/coverage.h"
 #include "wavetank/hash.h"
 
 namespace wavetank::real {
@@ -55,7 +56,11 @@ FaultSet shard_of(FaultSet set, uint32_t shard, uint32_t shards) {
     return mix64(hash_name(cell.target + "/" + cell.kind)) % shards != shard - 1;
   };
   std::erase_if(set.trials, [&](const Trial& trial) { return is_foreign(trial.cell); });
-  std::erase_if(set.cells, [&](const scenarios::CoverageCell& cell) { return is_foreign(CellName::of(cell)); });
+  for (scenarios::CoverageCell& cell : set.cells) {
+    if (!cell.omission.empty() || !is_foreign(CellName::of(cell))) continue;
+    cell.omission = scenarios::kInAnotherShard;
+    cell.must_hit = false;
+  }
   return set;
 }
 

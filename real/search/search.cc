@@ -412,6 +412,7 @@ void add_outage_cell(const SearchSubject& subject, const SearchSettings& setting
       scenarios::CoverageCell{scenarios::CoverageCell::Section::kEngine, kOutageRow, kOutageColumn});
   if (std::ranges::count(summary.faults, kOutageRow, &scenarios::SearchedFault::target) != 0) return;
   cell.omission = scenarios::kBeyondTheSet;
+  if (settings.shards > 1 && !settings.quick) cell.omission = scenarios::kInAnotherShard;
   if (!settings.options.deterministic) cell.omission = kNeedsVirtualTime;
   if (settings.longest_outage == 0_s) {
     cell.omission = "--longest-outage is 0s";
@@ -429,7 +430,8 @@ Result<SearchResult> search_for_failure(const SearchSubject& given, SearchSettin
   Result<SearchContext> context = open_search(subject, settings, faults_of_search(subject, settings));
   if (!context) return tl::unexpected(context.error());
   SearchResult& result = context->result;
-  settings.tell(fmt::format("Searching. The {} set has {}.", settings.quick ? "quick" : "standard",
+  settings.tell(fmt::format("Searching. {} {} set has {}.", settings.shards > 1 ? "This shard of the" : "The",
+                            settings.quick ? "quick" : "standard",
                             quantity(context->agenda.standard_count(), "fault")));
   const bool with_outages = settings.options.deterministic && settings.longest_outage > 0_s && !settings.quick;
   const bool combines_later = with_outages && std::exchange(context->options.combinations, false);

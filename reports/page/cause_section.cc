@@ -157,7 +157,7 @@ void write_real_searches(Html& html, const scenarios::SuiteResult& suite) {
   if (suite.real_searches.empty()) return;
   const PageSection section(html, "search", "What was tried",
                             "The application settled after each fault, and its output was judged.");
-  for (const scenarios::RealSearch& search : suite.real_searches) write_real_search(html, search);
+  for (const scenarios::RealSearch& search : joined_searches(suite)) write_real_search(html, search);
 }
 
 }  // namespace wavetank::reports

@@ -6,6 +6,7 @@
 #include "reports/answer.h"
 #include "reports/changes.h"
 #include "reports/contract_text.h"
+#include "reports/coverage_table.h"
 #include "reports/drops.h"
 #include "reports/gate.h"
 #include "reports/ink.h"
@@ -123,7 +124,7 @@ void write_verdict_figures(Html& html, const Contents& page, const std::vector<S
 
 /// The figures of such a suite are those of its runs without faults, which would mislead here.
 void write_search_lead(Html& html, const SuiteResult& suite) {
-  for (const scenarios::RealSearch& search : suite.real_searches)
+  for (const scenarios::RealSearch& search : joined_searches(suite))
     html.prose("p", {{"class", "sentence"}}, search_sentence(search));
   if (const std::string failure = first_failure_sentence(suite); !failure.empty())
     html.prose("p", {{"class", "explanation"}}, failure);

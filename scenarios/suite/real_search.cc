@@ -30,15 +30,16 @@ std::vector<std::string> missed_cells(const RealSearch& search) {
   return doubts;
 }
 
-std::vector<std::string> search_doubts(const RealSearch& search, bool is_shard) {
+std::vector<std::string> search_doubts(const RealSearch& search) {
   using enum SearchedFault::State;
   std::vector<std::string> doubts;
   const auto is_left = [](const SearchedFault& fault) { return fault.standard && fault.state == kNotTried; };
   if (const auto left = std::ranges::count_if(search.faults, is_left); left > 0)
     doubts.push_back(fmt::format(
-        "{} of the {} {} faults were not tried; raise --budget, or use --resume, --shard or more cores", left,
-        std::ranges::count(search.faults, true, &SearchedFault::standard), search.quick ? "quick" : "standard"));
-  else if (faults_in(search, kPassed) + faults_in(search, kKnown) == 0 && !is_shard)  // its share may be empty
+        "{} of the {} {} faults{} were not tried; raise --budget, or use --resume, more shards or more cores", left,
+        std::ranges::count(search.faults, true, &SearchedFault::standard), search.quick ? "quick" : "standard",
+        is_shard(search) ? " of a shard" : ""));
+  else if (faults_in(search, kPassed) + faults_in(search, kKnown) == 0 && !is_shard(search))  // its share may be empty
     doubts.emplace_back("no fault was injected and judged");
   size_t listed = 0;
   for (const SearchedFault& fault : search.faults)
@@ -56,7 +57,7 @@ void add_search_doubts(SuiteResult& suite) {
   for (const RealSearch& search : suite.real_searches) {
     const auto scenario = std::ranges::find(suite.scenarios, search.scenario, &ScenarioResult::name);
     if (search.found_after || scenario == suite.scenarios.end()) continue;
-    for (std::string& doubt : search_doubts(search, !suite.shard.empty())) {
+    for (std::string& doubt : search_doubts(search)) {
       scenario->reasons.push_back(std::move(doubt));
       if (scenario->conclusion == ScenarioResult::Conclusion::kPassed)
         scenario->conclusion = ScenarioResult::Conclusion::kInconclusive;

@@ -45,7 +45,8 @@ void YamlWriter::section(int depth, const std::string& name, const std::function
 std::string YamlWriter::path_to(const std::string& file) const {
   if (file == "/dev/stdin") return "-";
   const std::filesystem::path absolute = std::filesystem::absolute(file).lexically_normal();
-  return (folder_.empty() ? absolute : absolute.lexically_relative(std::filesystem::absolute(folder_))).string();
+  if (folder_.empty()) return absolute.string();
+  return absolute.lexically_relative(std::filesystem::absolute(folder_).lexically_normal()).string();
 }
 
 }  // namespace wavetank::scenarios

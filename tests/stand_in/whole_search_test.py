@@ -79,6 +79,22 @@ class WholeSearchTest(unittest.TestCase):
         self.assertIn("every broker is down for 20s", str(search["faults"]))
         self.wavetank(1, *words, "--set", "workers.command=[copier, --commit-first]")
 
+    def test_each_shard_names_its_share_and_their_report_has_one_table(self):
+        for shard in 1, 2:
+            self.wavetank(0, "test", "copier.yaml", "--quick", "-j", "2", "--shard", f"{shard}/2")
+            self.assertIn(f"PASSED (quick, shard {shard}/2: ", self.text)
+            self.assertIn("in another shard", self.text)
+            (self.folder / "run.json").rename(self.folder / f"{shard}.json")
+        self.wavetank(0, "report", "1.json", "2.json", "--fail-on-verdict")
+        self.assertEqual(self.text.count("changes of ownership"), 1)
+        self.assertNotIn("shard", self.text)
+
+    def test_a_reproducer_runs_from_a_folder_beside_that_of_its_scenario(self):
+        beside = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        run = self.plan(1, "{on: {message: Produce, by: workers, nth: 3}, kill: here, restart_after: 1s}",
+                        "--set", "workers.command=[copier, --commit-first]", "--failures", f"../{beside.name}/out")
+        self.wavetank(1, "test", run["reproducer"])
+
     def test_an_early_commit_is_found_and_its_reproducer_fails_until_the_application_is_fixed(self):
         run = self.search(1, "--commit-first")["runs"][-1]
         self.assertGreater(sum(finding["lost"] for finding in run["findings"]), 0)

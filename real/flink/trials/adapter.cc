@@ -55,10 +55,8 @@ class FlinkFaultAdapter final : public FaultAdapter {
 
   void add_trials(const SearchSubject& subject, FaultTable& table) const override {
     if (searched_job(subject.scenario) == nullptr) return;
-    // Any fault restarts the job from a checkpoint, so Flink's own moments find most. The sink's errors are the
-    // exception, because they must reach Flink before it can do so.
-    for (Trial& trial : table.trials())
-      if (trial.rank == kFirst && trial.cell.kind != column::kLongError) trial.rank = kLikely;
+    // Any fault restarts the job from a checkpoint, so Flink's own moments find most.
+    for (Trial& trial : table.trials()) trial.rank = std::max(trial.rank, kLikely);
     add_flink_moments(subject, table);
   }
 

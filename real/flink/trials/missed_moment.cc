@@ -60,7 +60,8 @@ std::optional<MissedMoment> missed_moment(const Record& record) {
   for (const faults::LedgerEntry& fault : record.faults.ledger) {
     if (!fault.started)
       return MissedMoment{fault.what + "; the input must outlast two checkpoints and a recovery, so lower its `rate`"};
-    if (fault.touched == 0) return MissedMoment{"it hit nothing", fault.id == "drop" ? kNoEffect : kDoubtful};
+    if (fault.touched == 0)
+      return MissedMoment{"it hit nothing", fault.id == "drop" || fault.id == "reject" ? kNoEffect : kDoubtful};
     if (fault.id == "storage" && first_named(events, "checkpoint.aborted") == nullptr &&
         std::ranges::none_of(record.header.replaced_settings, is_folder))
       return MissedMoment{"the job has no checkpoint folder", kNoEffect};

@@ -34,6 +34,7 @@ class FlinkMoments {
     add_transaction_outage();
     if (subject_.profile.step("EndTxn") == nullptr && subject_.profile.step("Produce") != nullptr)
       add_unflushed_writes();
+    add_error_between_checkpoints();
     add_catch_up();
     add_rescale(midway());
     add({"store", column::kKill}, "checkpoint storage", "the checkpoint storage fails during a checkpoint",
@@ -157,6 +158,25 @@ class FlinkMoments {
         add_signal(kAfterCheckpoint, "after a checkpoint during which the sink's writes were lost", {drop, kill});
     trial.cell = {row_of_step(*subject_.profile.step("Produce")), column::kLost};
     trial.rank = kFirst;
+  }
+  /// An error that lasts into a checkpoint fails the job there, even if the sink has swallowed earlier ones.
+  void add_error_between_checkpoints() {
+    const Profile::Step* const write = subject_.profile.step("Produce");
+    if (write == nullptr) return;
+    const CellName cell{row_of_step(*write), column::kLongError};
+    const auto usual = std::ranges::find(table_.trials(), cell, &Trial::cell);
+    if (usual == table_.trials().end()) return;
+    faults::Fault errors = usual->faults.front();
+    errors.trigger = on("checkpoint.completed");
+    errors.trigger.at = interval_ / 10;
+    errors.lasting = std::min(errors.lasting.value_or(interval_), interval_ / 2);
+    std::ranges::find(errors.arguments, "link", &Setting::key)->values = {"workers -> brokers"};
+    Trial& trial =
+        add(cell, usual->group.c_str(),
+            fmt::format("the sink's writes are refused for {} between two checkpoints", format_option(*errors.lasting)),
+            {errors});
+    trial.rank = kFirst;
+    trial.role = "sink";  // it then comes in the first round
   }
   /// A sample's backlog is read between two watermarks. Production's takes many fetches, and so one partition runs
   /// ahead.
