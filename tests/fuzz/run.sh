@@ -27,10 +27,12 @@ unit() {
   objects+=("$out/$1.o")
 }
 unit text env/*.cc faults/selector.cc oracle/events/*.cc reports/{json_schema,json_value,words}.cc
-unit wire real/kafka/{batches,clients,definitions,description,messages,protocol,wire}.cc real/record/{file,record}.cc \
+unit wire real/kafka/{batches,clients,definitions,description,messages,protocol,wire}.cc real/record/{file,gzip_file,record}.cc \
   real/progress/{activity,obstacles}.cc
 unit sample real/samples/{sample*,field_text,unique_ids,schemas,avro_compatibility}.cc real/samples/schema_registry.cc
 unit dumps verify/sources/{avro_schema,base64,console_dump,json_dump,json_splitter,json_tree}.cc
+unit adapters real/adapters/adapters.cc real/kafka/operations.cc real/kafka/analysis/{analysis,obstacles,tracker}.cc \
+  real/flink/analysis/analysis.cc
 unit rest real/flink/analysis/tracker.cc real/flink/analysis/events.cc verify/sources/cells.cc
 unit parsers tests/fuzz/parsers.cc
 # These sources also refer to code that no parser calls. A call of such code would crash, and so be noticed.

@@ -44,8 +44,6 @@ Record outbox_record() {
   ask(2, 0, "Produce", "placed");
   ask(3, 0, "Produce", "paid");
   ask(3, 0, "Fetch", "placed");
-  ask(2, 1, "service", "");
-  record.exchanges.back().reply = true;
   return record;
 }
 
@@ -119,9 +117,12 @@ TEST(Pipeline, mistakes_in_programs_are_reported) {
 }
 
 TEST(Pipeline, each_program_gets_faults_at_its_own_requests_and_they_read_back) {
+  Record record = outbox_record();
+  record.exchanges.push_back(record.exchanges.front());
+  record.exchanges.back().reply = true;
   SearchSubject subject{read_pipeline("programs: {relay: {command: [a]}, billing: {command: [b]}}")
                             .scenario.value_or(scenarios::Scenario()),
-                        profile_of(outbox_record(), {}, 10_s)};
+                        profile_of(record, {}, 10_s)};
   subject.profile.programs.at(0).in_group = true;
   const std::vector<Trial> trials = generate_faults(subject, {}).trials;
   const auto count = [&](const char* text) { return std::ranges::count(trials, text, &Trial::description); };

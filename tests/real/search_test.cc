@@ -48,10 +48,10 @@ TEST(LongOutages, each_can_run_and_none_exceeds_the_longest_one) {
 
 TEST(LongOutages, a_configured_delivery_timeout_replaces_the_default_of_the_library) {
   const auto seconds = [](const char* library, const char* text) {
-    Record record{{.nodes = {{"worker-1", "worker"}}}};
+    Record record{{.nodes = {{"worker-1", "worker"}, {"broker-1", "broker"}}}};
     for (const char* api : {"ApiVersions", "Produce"})
       record.exchanges.push_back({.client = 0,
-                                  .server = 0,
+                                  .server = 1,
                                   .api = api,
                                   .decoded = true,
                                   .fields = {{"ClientSoftwareName", library}, {"Acks", "-1"}}});

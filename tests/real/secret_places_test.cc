@@ -96,7 +96,7 @@ TEST_F(SecretPlaces, no_file_of_a_failure_has_one_and_its_reproducer_fails_again
     EXPECT_EQ(planted_in({file.path()}), "") << file;
     ++files;
   }
-  EXPECT_EQ(files, 5U);
+  EXPECT_EQ(files, 6U);
   EXPECT_FALSE(mentions(shown, "planted")) << shown;
   EXPECT_EQ(run("test out/shop-seed-1.yaml --failures ''"), 1) << printed_;
   const scenarios::Scenario kept = read("out/shop-seed-1.yaml");
