@@ -123,7 +123,7 @@ class AccountsTest(unittest.TestCase):
             "causes/dropped-at-rebalance": "acknowledged it and gave up orders/. to worker-2",
             "causes/offset-reset": "never reached a worker.* went on with offset",
             "causes/fresh-idempotency-key": "was killed.* delivered again at .* to worker-1",
-            "causes/unsaved-state": "worker-1, which got SIGTERM .* acknowledged 3 of them. 1 of those was delivered",
+            "causes/unsaved-state": "worker-1, which got SIGTERM .* acknowledged 3 of them. 1 of the 4 was delivered",
             "causes/overtaken-retry": "behind the one .* NOT_ENOUGH_REPLICAS",
             "causes/no-reconnect": "broker-1 was down from 3.001 s to 23.001 s",
             "causes/ignored-send-failure.flink": "NOT_ENOUGH_REPLICAS.* completed checkpoint 3",
