@@ -266,11 +266,11 @@ scenarios::RunResult RealRuns::run_one(const scenarios::Scenario& scenario, uint
   scenarios::RunResult& result = outcome.result;
   // The failure of an exact reproducer has had this check.
   if (batch.origin.empty() && scenario.reproduces.mode.empty())
-    real::control_processing_time(scenario,
-                                  {.experiment_of = [&](const auto& each) { return experiment_of(each, own); },
-                                   .tell = options.progress,
-                                   .options = options},
-                                  outcome);
+    real::add_control_runs(scenario,
+                           {.experiment_of = [&](const auto& each) { return experiment_of(each, own); },
+                            .tell = options.progress,
+                            .options = options},
+                           outcome);
   real::accept_known_failures(scenario, result);
   const bool replays = request_.command == Command::kReplay;
   const bool has_failed = batch.origin.empty() && !replays && scenarios::is_failure(result, scenario.expect.violated);

@@ -47,8 +47,8 @@ std::optional<Repetition> repeated_write(const DamageCase& damage, const std::ve
     const bool exact = place.second == damage.result.output && damage.carriers.size() > 1;
     const size_t times = usual == nullptr || exact ? 1 : usual->times;
     if (writes.size() <= times) continue;
-    const auto other = std::ranges::find_if(
-        writes, [&](const HandledWrite& each) { return each.handling != writes.front().handling; });
+    const Handling* const first = writes.front().handling;
+    const auto other = std::ranges::find_if(writes, [&](const HandledWrite& each) { return each.handling != first; });
     Repetition found{writes[times - 1], writes[times]};
     if (other != writes.end()) found = {*std::prev(other), *other};
     if (!earliest || found.second.write->at < earliest->second.write->at) earliest = found;

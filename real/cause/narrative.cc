@@ -74,9 +74,9 @@ void Narrative::tell_writes(const std::vector<const PathStep*>& writes) {
   constexpr size_t kMostClauses = 3;
   std::vector<std::pair<std::string, std::vector<const PathStep*>>> alike;
   for (const PathStep* write : writes) {
-    std::string clause = write_clause(*write);
+    const std::string clause = write_clause(*write);
     auto same = std::ranges::find_if(alike, [&](const auto& each) { return each.first == clause; });
-    if (same == alike.end()) same = alike.insert(same, {std::move(clause), {}});
+    if (same == alike.end()) same = alike.insert(same, {clause, {}});
     same->second.push_back(write);
   }
   if (alike.size() > kMostClauses) alike.erase(alike.begin() + 1, alike.end() - (kMostClauses - 1));

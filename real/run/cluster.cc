@@ -366,7 +366,7 @@ Action ProcessCluster::action_for(NodeId from, NodeId to, const Frame& frame) {
     return {Treatment::kDropped};
   for (const std::string_view name : rules_.empty() ? std::vector<std::string_view>() : names) {
     const Message message{message_type(name), {}, Bytes::copy_of(frame.bytes)};
-    if (const Action action = action_of_rules({{from}, {to}, message, now()}, frame);
+    if (Action action = action_of_rules({{from}, {to}, message, now()}, frame);
         action.treatment != Treatment::kPassed || action.rejection)
       return action;
   }

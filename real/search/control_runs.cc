@@ -12,7 +12,7 @@ bool passes_without_faults(const scenarios::Scenario& scenario, const SearchSett
   return judge_real(scenario, {&run}, true).conclusion == scenarios::ScenarioResult::Conclusion::kPassed;
 }
 
-void control_processing_time(const scenarios::Scenario& scenario, const SearchSettings& settings, RealOutcome& run) {
+void add_control_runs(const scenarios::Scenario& scenario, const SearchSettings& settings, RealOutcome& run) {
   for (const FaultAdapter* adapter : fault_adapters()) adapter->control(scenario, settings, run);
 }
 

@@ -8,7 +8,7 @@ namespace wavetank::real {
 bool passes_without_faults(const scenarios::Scenario& scenario, const SearchSettings& settings, uint64_t seed);
 
 /// Those of the adapters. An engine whose fault-free runs had no burst of input gets one, for example.
-void control_processing_time(const scenarios::Scenario& scenario, const SearchSettings& settings, RealOutcome& run);
+void add_control_runs(const scenarios::Scenario& scenario, const SearchSettings& settings, RealOutcome& run);
 
 /// The input of a long outage is far slower than that of the reference, which alone can change windows or let state
 /// expire. If such a run has failed, the same input must pass without the fault.

@@ -230,7 +230,7 @@ class Search {
     SearchSettings control = settings_;
     control.options = options_;
     control.tell = [&](const std::string& line) { context_.tell(line); };
-    control_processing_time(scenario, control, run);
+    add_control_runs(scenario, control, run);
     if (trial.outage > 0_s) control_long_outage(subject_, scenario, control, run);
     accept_known_failures(scenario, faults_of_trial(trial), run.result);
     verdict_of_run(scenario, run.result).enter_into(outcome);

@@ -8,6 +8,7 @@
 #include "real/flink/settings.h"
 #include "real/progress/obstacles.h"
 #include "scenarios/text/reader.h"
+#include "tests/real/searched_job.h"
 #include "wavetank/system.h"
 
 namespace wavetank::real {
@@ -39,6 +40,34 @@ TEST_F(FlinkJob, both_formats_give_the_same_settings_and_pace_the_input) {
   EXPECT_EQ(read("flink-conf.yaml", "execution.checkpointing.interval: 2 min # slow\r\n  name: a: b\nstray\n").settings,
             nested);
   EXPECT_EQ(scenario_.system->duration(), 300_s);
+}
+
+TEST_F(FlinkJob, its_search_has_the_faults_of_any_application_and_its_own_moments_come_first) {
+  read("config.yaml", "execution.checkpointing.interval: 1 min\n");
+  Record record = transactional_record("-1");
+  record.header.nodes.back() = {"coordinator-1", "coordinator"};
+  record.header.nodes.push_back({"store-1", "store"});
+  std::erase_if(record.exchanges, [](const Exchange& each) { return each.api == "service"; });
+  const SearchSubject subject =
+      completed({.scenario = scenario_,
+                 .profile = profile_of(record, {}, 10_s),
+                 .divisible = false,
+                 .keeps_rate = true,
+                 .timeouts = {{ClientTimeout::Kind::kTransaction, "worker", "t", 300_s, ""}}});
+  const FaultSet set = generate_faults(subject, {.virtual_time = true, .longest_outage = 1200_s}, SearchDepth::kQuick);
+  for (const char* description :
+       {"a TaskManager is killed between a checkpoint's completion and the sink's commit",
+        "the whole cluster is killed before the first checkpoint", "the JobManager is killed between two checkpoints",
+        "the sink's writes are refused for 15s between two checkpoints",
+        "all workers are killed at a commit and stay down for 330s, beyond t (5min, )"})
+    EXPECT_TRUE(trial_named(set.trials, description).standard) << description;
+  EXPECT_EQ(trial_named(set.trials, "every broker is down for 20s").cell.target, "all brokers");
+  EXPECT_LT(set.whole, set.trials.size() * 2 / 3);
+  for (const Trial& trial : set.trials) {
+    const std::string text = scenarios::write_scenario(scenario_with(subject, trial, 10_s));
+    EXPECT_EQ(scenarios::render(scenarios::read_scenario_text({&application_kind(), 1}, "", text).problems), "")
+        << trial.description;
+  }
 }
 
 TEST_F(FlinkJob, a_wrong_value_has_its_line) {
