@@ -93,7 +93,8 @@ class NodeFaults {
       for (const char* kind : {column::kStop, column::kPower, column::kDisk})
         exclude(kind, "it is Wavetank's own stand-in, without a process or a disk", false);
     if (is(Kind::kBroker) && target.all)
-      exclude(column::kPower, "the brokers rely on replicas in place of syncing, so they promise nothing then", false);
+      for (const char* kind : {column::kPower, column::kDisk})
+        exclude(kind, "the brokers rely on replicas in place of sound disks, so they promise nothing then", false);
     if (is(Kind::kCoordinator) && application_of(subject_.scenario) == nullptr)
       for (const char* kind : {column::kKill, column::kStop, column::kPower, column::kDisk})
         exclude(kind, "a job's scenario does not say whether its coordinator can recover; list it under `faults`",

@@ -132,6 +132,7 @@ TEST(Generator, all_brokers_go_down_together_but_never_lose_power_together) {
   const FaultSet set = generate_faults(subject, {.virtual_time = true});
   EXPECT_TRUE(trial_named(set.trials, "every broker is down for 20s").shape.own_brokers);
   EXPECT_FALSE(cell_named(set, {"all brokers", column::kPower}).applies);
+  EXPECT_FALSE(cell_named(set, {"all brokers", column::kDisk}).applies);
   EXPECT_EQ(trial_named(set.trials, "broker-1 loses power between steps").shape.brokers, 3U);
   for (const Trial& trial : set.trials) EXPECT_EQ(complaint_about(subject, trial), "") << trial.description;
 }

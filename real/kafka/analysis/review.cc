@@ -18,6 +18,15 @@ namespace {
 /// Brokers look for overdue transactions every 10 s, and the application then needs a moment to go on.
 constexpr Duration kAbortDelay = 15_s;
 
+/// A server that starts on a full disk can even discard its metadata, and with it every topic.
+bool had_disk_errors_on_all_brokers(const Record& record) {
+  const std::vector<RecordedNode>& nodes = record.header.nodes;
+  std::set<NodeId> hit;
+  for (const DiskEvent& each : record.disks)
+    if (each.kind == DiskEvent::Kind::kFailed && nodes[each.node].kind() == NodeKind::kBroker) hit.insert(each.node);
+  return std::ssize(hit) == std::ranges::count(nodes, NodeKind::kBroker, &RecordedNode::kind);
+}
+
 }  // namespace
 
 /// A consumer that is told that one of its topics does not exist may not ask again for minutes.
@@ -94,15 +103,18 @@ void KafkaReview::excuse_faults(const Record& record, scenarios::RunResult& run)
   };
   if (!has_brokers(nodes) || scenarios::outcome_of(run.findings) == scenarios::Outcome::kHeld) return;
   const bool all = std::ranges::any_of(record.disks, hits_all_brokers);
-  if (!all && std::ranges::none_of(record.disks, hits_only_replica)) return;
-  const std::string reason = fmt::format("{} lost unsynced writes in a power failure, which Kafka does not survive",
-                                         all ? "every broker" : "the only replica of a topic");
+  const bool lost_power = all || std::ranges::any_of(record.disks, hits_only_replica);
+  if (!lost_power && !had_disk_errors_on_all_brokers(record)) return;
+  const std::string damage = lost_power ? fmt::format("{} lost unsynced writes in a power failure",
+                                                      all ? "every broker" : "the only replica of a topic")
+                                        : "the disk of every broker failed";
+  const std::string reason = damage + ", which Kafka does not survive";
   for (Finding& finding : run.findings)
     if (finding.verdict == Verdict::kViolated || finding.verdict == Verdict::kHolds)
       faults::waive_finding(finding, reason);
-  run.trouble = fmt::format("The application is not to blame: {}.\n{}\n", reason,
-                            all ? "Use three brokers, and cut the power of one."
-                                : "Create the topic with the brokers' default number of replicas.");
+  const char* const remedy = lost_power && !all ? "Create the topic with the brokers' default number of replicas."
+                                                : "Use three brokers, and aim the fault at one.";
+  run.trouble = fmt::format("The application is not to blame: {}.\n{}\n", reason, remedy);
 }
 
 }  // namespace wavetank::real
