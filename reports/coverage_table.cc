@@ -35,8 +35,9 @@ class CoverageTabulator {
     CoverageTables made;
     for (size_t section = 0; section < kSectionTitles.size(); ++section)
       if (Details::Table table = table_of(section); !table.rows.empty()) made.tables.push_back(std::move(table));
-    if (!marks_.empty()) made.legend.push_back(fmt::to_string(fmt::join(marks_, "   ")));
-    for (size_t i = 0; i < reasons_.size(); ++i) made.legend.push_back(fmt::format("{} {}", letter_of(i), reasons_[i]));
+    if (!marks_.empty()) made.legend.push_back(fmt::to_string(fmt::join(marks_, ", ")));
+    for (size_t i = 0; i < reasons_.size(); ++i)
+      made.legend.push_back(fmt::format("{} = {}", letter_of(i), reasons_[i]));
     return made;
   }
 
@@ -54,7 +55,7 @@ class CoverageTabulator {
   }
 
   std::string use(const CellMark& mark) {
-    place_in(marks_, fmt::format("{} {}", mark.sign, mark.meaning));
+    place_in(marks_, fmt::format("{} = {}", mark.sign, mark.meaning));
     return std::string(mark.sign);
   }
 

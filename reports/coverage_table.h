@@ -11,7 +11,7 @@ namespace wavetank::reports {
 struct CoverageTables {
   /// One for each section that has cells. A cell holds a mark, or the letter of the reason why it was not tried.
   std::vector<Details::Table> tables;
-  /// The meaning of each mark and letter that the tables use: "a: not tried, because it needs --deterministic".
+  /// The meaning of each mark and letter that the tables use: "a = not tried: it needs --deterministic".
   std::vector<std::string> legend;
 };
 

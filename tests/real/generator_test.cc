@@ -206,7 +206,7 @@ TEST_F(QuickAgenda, the_report_has_each_cell_and_each_reason_once) {
   const reports::CoverageTables coverage = reports::coverage_tables(result.real_searches.front());
   ASSERT_EQ(coverage.tables.size(), 3U);
   EXPECT_EQ(coverage.tables.front().rows.front().back(), "a");
-  EXPECT_EQ(std::ranges::count(coverage.legend, "a not tried: it needs --deterministic"), 1);
+  EXPECT_EQ(std::ranges::count(coverage.legend, "a = not tried: it needs --deterministic"), 1);
   EXPECT_EQ(reports::scope_of_searches(result), "quick: " + std::to_string(agenda_.standard_count()) + " of " +
                                                     std::to_string(agenda_.generated_count()) + " faults");
 }
