@@ -140,7 +140,7 @@ class LossAccount {
     const ProcessEvent* const end = around_.end_of(delivery_.by);
     if ((end != nullptr && end->at <= (*next)->at) || (*next)->at > work_.to + kLatestRelatedEnd) return false;
     const std::string partition = partition_name(delivery_.partition);
-    narrative_.tell((*next)->at, fmt::format("gave up {} to {}", partition, around_.name((*next)->node)));
+    narrative_.tell((*next)->at, fmt::format("released {} to {}", partition, around_.name((*next)->node)));
     narrative_.note((*next)->at, (*next)->node, "takes over " + partition);
     return true;
   }
@@ -235,7 +235,7 @@ class LossAccount {
     if (ended)
       return finish(acknowledged ? "A process acknowledged an input, and ended without its result"
                                  : "A process ended without the result of an input, which never came again");
-    if (handed_over) return finish("A process acknowledged an input without a result, and gave up its partition");
+    if (handed_over) return finish("A process acknowledged an input without a result, and released its partition");
     return finish(acknowledged ? "An input was acknowledged without a result"
                                : "An input was delivered without a result");
   }

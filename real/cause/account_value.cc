@@ -220,7 +220,7 @@ class ValueAccount {
     if (change.end != nullptr) return;
     const std::string partition = partition_name(change.last->partition);
     narrative_.tell_pause(around_.pause_in(change.last->node, {change.last->at, change.at}));
-    narrative_.tell(change.at, fmt::format("gave up {} to {} at {}", partition, around_.name(change.next->node),
+    narrative_.tell(change.at, fmt::format("released {} to {} at {}", partition, around_.name(change.next->node),
                                            time_text(change.at)));
     narrative_.note(change.at, change.next->node, "takes over " + partition);
   }

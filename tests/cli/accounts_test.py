@@ -120,7 +120,7 @@ class AccountsTest(unittest.TestCase):
             "lost": "delivered to worker-1, which acknowledged it and was killed.* never delivered again",
             "pipeline": "delivered from placed to billing-1, which acknowledged it",
             "causes/ignored-send-failure": "answered with NOT_ENOUGH_REPLICAS, and acknowledged it",
-            "causes/dropped-at-rebalance": "acknowledged it and gave up orders/. to worker-2",
+            "causes/dropped-at-rebalance": "acknowledged it and released orders/. to worker-2",
             "causes/offset-reset": "never reached a worker.* went on with offset",
             "causes/fresh-idempotency-key": "was killed.* delivered again at .* to worker-1",
             "causes/unsaved-state": "worker-1, which got SIGTERM .* acknowledged 3 of them. 1 of the 4 was delivered",

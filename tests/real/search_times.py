@@ -9,7 +9,7 @@ those of the whole machine, which must otherwise be idle, so --side-by-side leav
 
 Options for `wavetank test` follow `--`:
 
-  search_times.py build/release/wavetank /tmp/times a/scenario.yaml b/scenario.yaml -- --quick --deterministic
+  search_times.py build/release/wavetank times a/scenario.yaml b/scenario.yaml -- --quick --deterministic
 """
 import argparse
 import contextlib
