@@ -3,7 +3,8 @@
 // Steps are derived from a record, and never stored. Kafka's come from its requests. Those of another service come from
 // the ids in its messages: one that carries an id to the service is a write, one that carries it from the service is a
 // delivery, and the client's next message on that connection may be the acknowledgement. Nothing parses these messages,
-// so a query for an id also counts as a write. Steps place faults and explain failures, but must decide no verdict.
+// so a query for an id also counts as a write. Steps place faults, explain failures and tell a queue from a store.
+// They must never decide whether an output is right.
 #pragma once
 
 #include <map>

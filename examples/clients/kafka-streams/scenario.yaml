@@ -3,7 +3,7 @@ version: 1
 name: kafka-streams
 system: application
 workers:
-  command: [java, "@../jvm.options", -cp, "build/dependency/*:build/classes", Payments]
+  command: [java, "@../jvm.options", -cp, "build/classes:build/dependency/*", Payments]
   count: 2
 inputs:
   orders: {file: ../orders.jsonl, records: 1200, unique: id, key: customer, partitions: 4}

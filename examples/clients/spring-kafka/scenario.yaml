@@ -3,7 +3,7 @@ version: 1
 name: spring-kafka
 system: application
 workers:
-  command: [java, "@../jvm.options", -cp, "build/dependency/*:build/classes", payments.Payments]
+  command: [java, "@../jvm.options", -cp, "build/classes:build/dependency/*", payments.Payments]
   count: 2
 inputs:
   orders: {file: ../orders.jsonl, records: 1200, unique: id, key: customer, partitions: 4}
