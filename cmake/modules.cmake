@@ -110,7 +110,7 @@ wavetank_module(import APART import/flink/job_manager.cc USES systems LINK nlohm
 target_include_directories(${wavetank_prefix}import SYSTEM PRIVATE ${CURL_INCLUDE_DIRS})  # loaded at run time
 set(wavetank_without_tracer "")
 if(NOT CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
-  set(wavetank_without_tracer WITHOUT supervisor/calls supervisor/tracer)
+  set(wavetank_without_tracer WITHOUT supervisor/calls supervisor/snapshot supervisor/tracer)
 endif()
 wavetank_module(supervisor ${wavetank_without_tracer} BUSY supervisor/*.cc WARM "^supervisor/" USES env io sim
                 LINK ${CMAKE_DL_LIBS})  # libseccomp is loaded at run time

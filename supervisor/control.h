@@ -12,7 +12,16 @@
 namespace wavetank::supervisor {
 
 inline constexpr long kControlCall = 0x7774;
-enum class Control : uint64_t { kAddAddress, kLimitLink, kWatchDisk, kPowerOff, kAskFirst, kAnswer, kSkewClock };
+enum class Control : uint64_t {
+  kAddAddress,
+  kLimitLink,
+  kWatchDisk,
+  kPowerOff,
+  kAskFirst,
+  kAnswer,
+  kSkewClock,
+  kBranch
+};
 inline constexpr uint64_t kUnlimited = ~uint64_t{0};
 
 /// Gives an IPv4 address to the node in whose network namespace the calling thread is. Several nodes may have the same
@@ -26,6 +35,11 @@ inline bool limit_link(const std::string& from, const std::string& to, uint64_t 
   return ::syscall(kControlCall, Control::kLimitLink, ntohl(::inet_addr(from.c_str())), ntohl(::inet_addr(to.c_str())),
                    bits_per_second) == 0;
 }
+
+/// Takes a snapshot, and goes on from it `count` times, one after the other. Returns the number of the branch, which
+/// ends when the harness exits. The call itself changes nothing in the run. State that a snapshot cannot hold ends
+/// the run, with an error that begins with kNoSnapshot.
+inline size_t branch(size_t count) { return static_cast<size_t>(::syscall(kControlCall, Control::kBranch, count)); }
 
 /// As DiskRequest::Kind. Every write is an append, and so is the creation of a file or a folder.
 enum class DiskOperation : uint8_t { kAppend, kRead, kSync, kTruncate, kRename, kRemove, kList };

@@ -9,6 +9,7 @@
 #ifdef __x86_64__
 #include "supervisor/calls/libseccomp.h"
 #include "supervisor/calls/table.h"
+#include "supervisor/snapshot/branches.h"
 #include "supervisor/tracer/tracer.h"
 #endif
 
@@ -17,14 +18,18 @@ namespace wavetank::supervisor {
 Result<Outcome> supervise([[maybe_unused]] const std::function<int()>& harness,
                           [[maybe_unused]] const Options& options) {
 #ifdef __x86_64__
+  std::optional<Kernel> kernel;
+  Result<Outcome> outcome;
   try {
     libseccomp();  // the harness could not report that it is missing
-    Kernel kernel(options);
-    const int status = run_traced(kernel, harness, {install_filter, handle_call});
-    return Outcome{status, kernel.timeline.now() - Time{}, kernel.steps.finish()};
+    const int status = run_traced(kernel.emplace(options), harness, {install_filter, handle_call});
+    outcome = Outcome{status, kernel->timeline.now() - Time{}, kernel->steps.finish(), kernel->rewinds};
   } catch (const Uncontrollable& error) {
-    return make_error(ErrorCode::kInvalid, error.what());
+    outcome = make_error(ErrorCode::kInvalid, error.what());
   }
+  if (!kernel || !kernel->is_branch) return outcome;
+  if (options.take_branch) options.take_branch(outcome);
+  end_branch(*kernel);
 #else
   return make_error(ErrorCode::kInvalid, "virtual time needs an x86-64 processor");
 #endif

@@ -5,6 +5,7 @@
 #include <functional>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "io/descriptor.h"
@@ -16,6 +17,16 @@ namespace wavetank::supervisor {
 /// An empty folder in memory, whose path, directory order and inode numbers are the same in every run.
 inline constexpr const char* kRunFolder = "/dev/shm/run";
 
+/// Begins the error of a run that could not branch. The reason follows.
+inline constexpr std::string_view kNoSnapshot = "no snapshot can be taken, because ";
+
+struct Outcome {
+  int status = 0;  ///< of the harness, as waitpid() reports it
+  Duration elapsed;
+  Trace trace;
+  uint64_t rewinds = 0;  ///< as Options::rewind_period has caused
+};
+
 struct Options {
   uint64_t seed = 1;
   bool keep_steps = false;
@@ -24,12 +35,11 @@ struct Options {
   uint64_t folder_size = uint64_t{4} << 30;  ///< the bytes that kRunFolder may hold
   std::optional<Duration> first_day = {};    ///< the Unix time of a midnight; the default is 15 January 2027
   bool list_files = false;                   ///< fills Trace::host_files
-};
-
-struct Outcome {
-  int status = 0;  ///< of the harness, as waitpid() reports it
-  Duration elapsed;
-  Trace trace;
+  /// Gets the outcome of each branch (see control.h) but the very last, which supervise() returns. It is called in a
+  /// forked process, which ends afterwards.
+  std::function<void(const Result<Outcome>&)> take_branch = {};
+  /// Replaces the run by a snapshot of itself at this interval, which must not change the run; 0s: never.
+  Duration rewind_period = {};
 };
 
 /// Calls `harness` in a child process, and supervises it and its descendants until it exits. Each network namespace

@@ -6,6 +6,7 @@
 #include <filesystem>
 
 #include "supervisor/calls/handlers.h"
+#include "supervisor/snapshot/branches.h"
 
 namespace wavetank::supervisor {
 namespace {
@@ -95,6 +96,8 @@ void note_disk_use(const Call& call, const OpenFile& file, DiskNotice::Kind kind
 Next on_control(const Call& call) {
   if (!call.process().is_harness) return call.answer(-ENOSYS);
   Kernel& kernel = call.kernel;
+  if (static_cast<Control>(call.args[0]) == Control::kBranch)
+    return call.answer(static_cast<long>(branch_run(kernel, call.args[1])));
   kernel.scheduler.poll_descriptors();  // what was written before the change is sent before it
   Machine& machine = kernel.machine_of(call.thread);
   switch (static_cast<Control>(call.args[0])) {
@@ -120,6 +123,9 @@ Next on_control(const Call& call) {
       break;
     case Control::kSkewClock:
       set_skew(kernel, machine, Duration{static_cast<int64_t>(call.args[1])});
+      break;
+    case Control::kBranch:
+      break;
   }
   return call.answer(0);
 }

@@ -288,8 +288,8 @@ std::vector<Mapping> mapped_files(pid_t pid) {
   std::vector<Mapping> all;
   std::ifstream lines(fmt::format("/proc/{}/maps", pid));
   for (std::string line; std::getline(lines, line);)
-    if (Mapping each;
-        line.find(kRunFolder) != std::string::npos && std::sscanf(line.c_str(), "%lx-%lx", &each.from, &each.to) == 2) {
+    if (Mapping each; line.find(kRunFolder) != std::string::npos && line[line.find(' ') + 4] == 's' &&
+                      std::sscanf(line.c_str(), "%lx-%lx", &each.from, &each.to) == 2) {
       each.path = line.substr(line.find('/'));
       all.push_back(std::move(each));
     }

@@ -23,11 +23,22 @@ timespec date_of(const Kernel& kernel, Time time) {
 }
 
 void stamp(const Call& call, const std::filesystem::path& path, Kernel::FileDates& dates) {
-  if (struct stat status{}; ::stat(path.c_str(), &status) == 0)
-    dates[{status.st_dev, status.st_ino}] = call.local_now();
+  struct stat status {};
+  if (::stat(path.c_str(), &status) != 0) return;
+  dates[{status.st_dev, status.st_ino}] = call.local_now();
+  note_change(call, path, status);
 }
 
 }  // namespace
+
+void note_change(const Call& call, const std::filesystem::path& path, const struct stat& status) {
+  Kernel& kernel = call.kernel;
+  if (!S_ISREG(status.st_mode) || status.st_nlink == 0 || kernel.space.holds(status) ||
+      status.st_dev == kernel.proc_device || call.process().is_harness || !kernel.changed_on_host.empty())
+    return;
+  const io::Descriptor file(::open(path.c_str(), O_PATH | O_CLOEXEC));
+  kernel.changed_on_host = fmt::format("{} has written {}", call.process().program, link_target(link_to(file)));
+}
 
 std::filesystem::path path_for(const Call& call, int descriptor, uint64_t name) {
   std::filesystem::path start = descriptor == AT_FDCWD ? fmt::format("/proc/{}/cwd", call.thread.tid)
@@ -105,7 +116,7 @@ Next on_stat(const Call& call) {
   if (const auto changed = kernel.mode_changed.find(file); changed != kernel.mode_changed.end())
     status.st_ctim =
         date_of(kernel, std::max(changed->second, kernel.modified.contains(file) ? kernel.modified.at(file) : Time{}));
-  status.st_nlink -= kernel.cache.hidden_links(status);
+  if (kernel.space.holds(status)) status.st_nlink -= kernel.cache.hidden_links(status.st_ino);
   if (!call.process().is_harness) {
     if (S_ISSOCK(status.st_mode) || S_ISFIFO(status.st_mode)) status.st_ino = kernel.stream_inode(status);
     status.st_dev = kernel.devices.try_emplace(status.st_dev, kernel.devices.size() + 1).first->second;

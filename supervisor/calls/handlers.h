@@ -44,9 +44,11 @@ Handler on_clock, on_alarm, on_interval_timer, on_timer_create, on_timer, on_tim
 Next read_timer(const Call& call, const OpenFile& file);
 
 // processes.cc
-Handler on_execute, on_kill, on_suspend, on_signal_wait, on_signalfd, on_wait_for_child, on_set_tid_address,
-    on_exit_thread, on_seccomp;
+Handler on_execute, on_kill, on_suspend, on_signal_wait, on_signalfd, on_set_tid_address, on_exit_thread, on_seccomp;
 Next read_signal(const Call& call, const OpenFile& file);
+
+// relatives.cc
+Handler on_wait_for_child, on_relative, on_set_session, on_set_group, on_process_option;
 
 // files.cc
 Handler on_open, on_statfs, on_sync, on_lock;
@@ -63,6 +65,8 @@ std::optional<std::string> stand_in_for(const Call& call, const std::filesystem:
 
 // file_dates.cc
 Handler on_stat, on_make_entry, on_change_entry, on_touch, on_resize;
+/// Sets Kernel::changed_on_host if the file, which a program has changed, is not the run's own.
+void note_change(const Call& call, const std::filesystem::path& path, const struct stat& status);
 /// Dates a new file and its folder.
 void note_creation(const Call& call, const std::filesystem::path& path);
 /// The path by which the supervisor reaches what the thread names. Without a name, it is the descriptor's own file.
@@ -77,7 +81,7 @@ struct Mapping {
   uint64_t to = 0;
   std::string path;
 };
-/// Those in kRunFolder.
+/// The shared ones in kRunFolder.
 std::vector<Mapping> mapped_files(pid_t pid);
 
 // control.cc
@@ -88,6 +92,7 @@ bool notify(Kernel& kernel, const Machine& machine, DiskNotice notice, std::stri
 void note_disk_use(const Call& call, const OpenFile& file, DiskNotice::Kind kind);
 
 // resources.cc
-Handler on_getrandom, on_getrusage, on_getcpu, on_affinity, on_sysinfo, on_shared_memory;
+Handler on_getrandom, on_getrusage, on_getcpu, on_affinity, on_sysinfo, on_shared_memory, on_new_segment,
+    on_fork_advice;
 
 }  // namespace wavetank::supervisor

@@ -1,4 +1,5 @@
 // Folder listings. Each ext4 file system has its own order of names, which decides Java's class path in `lib/*`.
+// The order in the run's folder would differ between a branch and a fresh run.
 #include <dirent.h>
 #include <fcntl.h>
 #include <unistd.h>
@@ -8,6 +9,7 @@
 #include <cstring>
 
 #include "supervisor/calls/handlers.h"
+#include "supervisor/snapshot/injection.h"
 #include "wavetank/hash.h"
 
 namespace wavetank::supervisor {
@@ -45,16 +47,18 @@ std::vector<ListedEntry> entries_from(const io::Descriptor& folder, off_t first)
 
 }  // namespace
 
-/// The program's descriptor keeps the position. The run's folder and /proc have the same order everywhere.
+/// The program's descriptor keeps the position. The folders of a process in /proc have the same order everywhere.
 Next on_list_folder(const Call& call) {
+  constexpr ino_t kRootOfProc = 1;
   const OpenFile file = call.open(call.integer(0));
-  if (call.process().is_harness || !S_ISDIR(file.status.st_mode) || call.kernel.space.holds(file.status) ||
-      file.status.st_dev == call.kernel.proc_device)
-    return Next::kResume;
+  const bool in_proc = file.status.st_dev == call.kernel.proc_device;
+  if (!S_ISDIR(file.status.st_mode) || (in_proc && file.status.st_ino != kRootOfProc)) return Next::kResume;
   const io::Descriptor folder(::open(link_to(file.copy).c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
   const off_t first = ::lseek(file.number(), 0, SEEK_CUR);
   if (!folder || first < 0) return Next::kResume;
-  const std::vector<ListedEntry> entries = entries_from(folder, first);
+  std::vector<ListedEntry> entries = entries_from(folder, first);
+  if (in_proc)
+    std::erase_if(entries, [](const ListedEntry& each) { return std::atoi(each.name.c_str()) >= first_hidden_id(); });
   if (entries.empty()) return call.answer(0);
 
   // A reply can end only between two positions.

@@ -17,9 +17,9 @@ namespace {
 
 // Patterns of fnmatch(3). A process's files are named without its folder.
 constexpr const char* kSteadyFiles[] = {
-    "attr/*",       "auxv",           "children", "cmdline",   "comm",  "coredump_filter", "environ",   "filesystems",
-    "?id_map",      "limits",         "loginuid", "maps",      "mem",   "mounts",          "net/route", "net/fib_trie",
-    "net/if_inet6", "net/ipv6_route", "oom_*adj", "setgroups", "sys/*", "timerslack_ns",   "version"};
+    "attr/*",         "auxv",     "cmdline",   "comm",  "coredump_filter", "environ",   "filesystems",  "?id_map",
+    "limits",         "loginuid", "maps",      "mem",   "mounts",          "net/route", "net/fib_trie", "net/if_inet6",
+    "net/ipv6_route", "oom_*adj", "setgroups", "sys/*", "timerslack_ns",   "version"};
 constexpr const char* kCounterFiles[] = {
     "io",           "net/dev", "net/netstat", "net/snmp*",   "net/sockstat*",  "pressure/*",       "schedstat",
     "smaps_rollup", "vmstat",  "oom_score",   "sys/fs/*-nr", "sys/fs/*-state", "sys/kernel/pty/nr"};
@@ -45,15 +45,13 @@ std::string with_zeros(std::istream&& lines) {
 }
 
 /// /proc/PID/stat with the process's family, and without counters.
-std::string steady_stat(pid_t pid) {
+std::string steady_stat(const Family& family, pid_t pid) {
   constexpr int kCounters = 46;
   const std::string real = process_file(pid, "stat");
-  const size_t name_end = real.rfind(')') + 1;
-  char state = 0;
-  std::array<int, 3> family{};
-  std::istringstream(real.substr(name_end)) >> state >> family[0] >> family[1] >> family[2];
-  std::string text =
-      fmt::format("{} {} {}", real.substr(0, name_end), state == 'Z' ? 'Z' : 'S', fmt::join(family, " "));
+  std::array<int, 3> relatives{};  // none for the supervisor and its ancestors
+  if (const Process* const process = family.find(pid))
+    relatives = {family.parent_of(*process), process->group, process->session};
+  std::string text = fmt::format("{} S {}", real.substr(0, real.rfind(')') + 1), fmt::join(relatives, " "));
   for (int i = 0; i < kCounters; ++i) text += " 0";
   return text + "\n";
 }
@@ -66,10 +64,13 @@ std::string lines_with_labels(const std::string& real, std::initializer_list<con
   return text;
 }
 
-std::string steady_status(pid_t pid) {
-  std::string text = lines_with_labels(
-      process_file(pid, "status"), {"Name:", "Umask:", "Tgid:", "Pid:", "PPid:", "Uid:", "Gid:", "Threads:", "SigBlk:",
-                                    "SigIgn:", "SigCgt:", "Cap", "NoNewPrivs:", "Seccomp:"});
+std::string steady_status(const Family& family, pid_t pid) {
+  const std::string real = process_file(pid, "status");
+  const Process* const process = family.find(pid);
+  std::string text = lines_with_labels(real, {"Name:", "Umask:", "Tgid:", "Pid:"});
+  text += fmt::format("PPid:\t{}\n", process != nullptr ? family.parent_of(*process) : 0);
+  text += lines_with_labels(
+      real, {"Uid:", "Gid:", "Threads:", "SigBlk:", "SigIgn:", "SigCgt:", "Cap", "NoNewPrivs:", "Seccomp:"});
   text += "State:\tS (sleeping)\nTracerPid:\t0\n";
   for (const char* label : {"VmPeak", "VmSize", "VmHWM", "VmRSS", "RssAnon", "VmData"})
     text += fmt::format("{}:\t4096 kB\n", label);
@@ -81,9 +82,21 @@ std::string steady_status(pid_t pid) {
                     (1 << kVirtualCores) - 1, kVirtualCores - 1);
 }
 
-std::optional<std::string> process_stand_in(pid_t pid, const std::string& name) {
-  if (name == "stat") return steady_stat(pid);
-  if (name == "status") return steady_status(pid);
+/// The leader stands for the thread that has created a child, once that has ended.
+std::string children_of_thread(const Family& family, pid_t tid) {
+  std::string text;
+  for (const Process* child : family.all()) {
+    const bool has_creator = child->parent_thread != nullptr && !child->parent_thread->ended;
+    if ((has_creator ? child->parent_thread->tid : family.parent_of(*child)) == tid)
+      text += fmt::format("{} ", child->pid);
+  }
+  return text;
+}
+
+std::optional<std::string> process_stand_in(const Family& family, pid_t pid, const std::string& name) {
+  if (name == "stat") return steady_stat(family, pid);
+  if (name == "status") return steady_status(family, pid);
+  if (name == "children") return children_of_thread(family, pid);
   if (name == "statm") return "1024 1024 0 0 0 0 0\n";
   if (name.starts_with("fdinfo/")) return lines_with_labels(process_file(pid, name), {"pos:", "flags:"});
   return std::nullopt;
@@ -130,7 +143,8 @@ std::optional<std::string> stand_in_for(const Call& call, const std::filesystem:
   pid_t pid = take_process_folder(name);
   // A link such as /proc/net leads to the folder of whoever follows it.
   if (pid == ::getpid()) pid = call.thread.tid;
-  if (std::optional<std::string> text = pid != 0 ? process_stand_in(pid, name) : std::nullopt) return text;
+  if (std::optional<std::string> text = pid != 0 ? process_stand_in(call.kernel.family, pid, name) : std::nullopt)
+    return text;
   if (std::optional<std::string> text = machine_stand_in(call, name)) return text;
   if (matches_any(name, kCounterFiles))
     return with_zeros(std::ifstream(pid != 0 ? fmt::format("/proc/{}/{}", pid, name) : "/proc/" + name));

@@ -1,11 +1,10 @@
-// Signals, and the end of threads and children.
+// Signals, new programs, and the end of threads.
 #include <fcntl.h>
 #include <linux/seccomp.h>
-#include <sys/resource.h>
 #include <sys/signalfd.h>
 #include <sys/syscall.h>
-#include <sys/wait.h>
 
+#include <algorithm>
 #include <climits>
 
 #include "supervisor/calls/handlers.h"
@@ -15,11 +14,10 @@ namespace {
 
 /// `id` is as for kill(2).
 std::vector<Process*> signal_targets(const Call& call, pid_t id) {
-  const pid_t group = id == 0 ? ::getpgid(call.process().pid) : -id;
-  std::vector<Process*> targets;
-  for (const auto& [pid, process] : call.kernel.processes)
-    if (id > 0 ? std::ranges::count(process->threads, id, &Thread::tid) != 0 : ::getpgid(pid) == group)
-      targets.push_back(process);
+  std::vector<Process*> targets = call.kernel.family.all();
+  const Process* const named = id > 0 ? call.kernel.family.find(id) : nullptr;
+  const pid_t group = id == 0 ? call.process().group : -id;
+  std::erase_if(targets, [&](const Process* each) { return id > 0 ? each != named : each->group != group; });
   return targets;
 }
 
@@ -45,20 +43,27 @@ Next on_kill(const Call& call) {
   const bool in_group = call.number == SYS_tgkill || call.number == SYS_rt_tgsigqueueinfo;
   const pid_t id = call.integer(in_group ? 1 : 0);
   const int signal = call.integer(in_group ? 2 : 1);
-  if (signal <= 0 || signal >= NSIG) return Next::kResume;
+  if (signal < 0 || signal >= NSIG || (id <= 0 && call.number != SYS_kill)) return Next::kResume;
   if (id == -1) call.refuse("a signal to all processes");
-  const std::vector<Process*> targets = signal_targets(call, id);
+  std::vector<Process*> targets = signal_targets(call, id);
+  if (targets.empty()) return id > 0 ? Next::kResume : call.answer(-ESRCH);
+  // The caller comes last, because it must live to signal the others.
+  std::stable_partition(targets.begin(), targets.end(), [&](const Process* each) { return each != &call.process(); });
   for (Process* process : targets) {
     if (signal == SIGSTOP || signal == SIGCONT) process->frozen = signal == SIGSTOP;
-    if (signal == SIGSTOP || process->threads.empty()) continue;
-    if (signal != SIGKILL) {
-      call.kernel.note_signal(*process, signal, in_group || call.number == SYS_tkill ? id : 0);
+    if (signal == 0 || signal == SIGSTOP || process->threads.empty()) continue;
+    if (signal == SIGKILL) {
+      ::kill(process->pid, SIGKILL);
+      call.kernel.reap(*process);
       continue;
     }
-    ::kill(process->pid, SIGKILL);
-    call.kernel.reap(*process);
+    call.kernel.note_signal(*process, signal, in_group || call.number == SYS_tkill ? id : 0);
+    if (id > 0) return Next::kResume;
+    // Linux does not know the group, so the caller signals each member itself.
+    call.thread.perform(SYS_kill, {static_cast<uint64_t>(process->pid), call.args[1]});
+    call.thread.rewind();
   }
-  return !targets.empty() && (signal == SIGKILL || signal == SIGSTOP) ? call.answer(0) : Next::kResume;
+  return call.answer(0);
 }
 
 Next on_suspend(const Call& call) {
@@ -67,8 +72,13 @@ Next on_suspend(const Call& call) {
 
 Next on_signal_wait(const Call& call) {
   call.set_timeout(call.read_time(call.args[2]));
-  if ((call.pending_signals() & call.thread.get<uint64_t>(call.args[0])) != 0 || call.is_interrupted())
+  if ((call.pending_signals() & call.thread.get<uint64_t>(call.args[0])) != 0) {
+    if (call.perform() != SIGCHLD) return Next::kResume;
+    if (auto details = call.thread.get<siginfo_t>(call.args[1]); Family::complete_report(details))
+      call.thread.put(call.args[1], details);
     return Next::kResume;
+  }
+  if (call.is_interrupted()) return Next::kResume;
   return call.has_expired() ? call.answer(-EAGAIN) : Next::kWait;
 }
 
@@ -101,7 +111,8 @@ Next read_signal(const Call& call, const OpenFile& file) {
   if (const Readiness state = readiness(call, file, POLLIN); state != Readiness::kReady) return proceed(call, state);
   const uint64_t mask = call.kernel.clock.stage({reinterpret_cast<const char*>(&signals.mask), sizeof signals.mask});
   call.thread.perform(SYS_rt_sigtimedwait, {mask, call.args[1], 0, sizeof signals.mask});
-  const auto taken = call.thread.get<siginfo_t>(call.args[1]);
+  auto taken = call.thread.get<siginfo_t>(call.args[1]);
+  Family::complete_report(taken);
   signalfd_siginfo details{};
   details.ssi_signo = taken.si_signo;
   details.ssi_code = taken.si_code;
@@ -111,17 +122,6 @@ Next read_signal(const Call& call, const OpenFile& file) {
   call.thread.put(call.args[1], details);
   update_signal_wire(call, file, signals);
   return call.answer(sizeof details);
-}
-
-Next on_wait_for_child(const Call& call) {
-  const size_t flags = call.number == SYS_wait4 ? 2 : 3;
-  const long result = call.perform_with(flags, call.args[flags] | WNOHANG);
-  call.thread.put(call.args[flags + 1], rusage{});
-  if (result != 0 || (call.args[flags] & WNOHANG) != 0 ||
-      (call.number == SYS_waitid && call.thread.get<siginfo_t>(call.args[2]).si_pid != 0))
-    return Next::kResume;
-  call.thread.rewind();
-  return call.is_interrupted() ? Next::kResume : Next::kWait;
 }
 
 Next on_set_tid_address(const Call& call) {

@@ -1,8 +1,11 @@
 // Calls that describe the machine or provide randomness.
+#include <sys/mman.h>
 #include <sys/resource.h>
 #include <sys/shm.h>
 #include <sys/syscall.h>
 #include <sys/sysinfo.h>
+
+#include <fstream>
 
 #include "supervisor/calls/handlers.h"
 #include "supervisor/tracer/machine.h"
@@ -42,6 +45,19 @@ Next on_sysinfo(const Call& call) {
   machine.mem_unit = 1;
   call.thread.put(call.args[0], machine);
   return call.answer(0);
+}
+
+/// Linux would give ids that depend on the segments of earlier branches.
+Next on_new_segment(const Call& call) {
+  std::ofstream("/proc/sys/kernel/shm_next_id") << call.kernel.segments++;
+  return Next::kResume;
+}
+
+/// A snapshot forks each process, and must get all of its memory. Libraries that ask for memory to be wiped have a
+/// fallback for older kernels.
+Next on_fork_advice(const Call& call) {
+  if (call.integer(2) == MADV_DONTFORK) return call.answer(0);
+  return call.integer(2) == MADV_WIPEONFORK ? call.answer(-EINVAL) : Next::kResume;
 }
 
 Next on_shared_memory(const Call& call) {

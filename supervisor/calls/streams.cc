@@ -104,6 +104,7 @@ Next read_device(const Call& call, const OpenFile& file) {
 
 Next write_file(const Call& call, const OpenFile& file) {
   call.kernel.modified[{file.status.st_dev, file.status.st_ino}] = call.local_now();
+  if (!call.kernel.space.holds(file.status)) note_change(call, link_to(file.copy), file.status);
   note_disk_use(call, file, DiskNotice::kWrites);
   const bool sends = call.number == SYS_sendfile;
   // The count of sendfile() may be far beyond the end of its source.

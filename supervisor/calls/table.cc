@@ -2,6 +2,7 @@
 #include "supervisor/calls/table.h"
 
 #include <fcntl.h>
+#include <sys/mman.h>
 #include <sys/syscall.h>
 
 #include <memory>
@@ -66,6 +67,10 @@ constexpr CallFamily kCallTable[] = {
     {on_signal_wait, "rt_sigtimedwait"},
     {on_signalfd, "signalfd4"},
     {on_wait_for_child, "wait4 waitid"},
+    {on_relative, "getppid getpgrp getpgid getsid"},
+    {on_set_session, "setsid"},
+    {on_set_group, "setpgid"},
+    {on_process_option, "prctl"},
     {on_set_tid_address, "set_tid_address"},
     {on_exit_thread, "exit"},
     {on_open, "open openat creat"},
@@ -85,6 +90,8 @@ constexpr CallFamily kCallTable[] = {
     {on_affinity, "sched_getaffinity sched_setaffinity"},
     {on_sysinfo, "sysinfo"},
     {on_shared_memory, "shmctl"},
+    {on_new_segment, "shmget"},
+    {on_fork_advice, "madvise"},
     {on_seccomp, "seccomp"},
     {on_execute, "execve"},
     {followed, "clone fork vfork execveat exit_group close"},
@@ -94,8 +101,8 @@ constexpr CallFamily kCallTable[] = {
      "pwritev2 recvmmsg futex_waitv perf_event_open userfaultfd get_mempolicy set_mempolicy mbind"},
     // Memory.
     {safe,
-     "brk mmap munmap mremap mprotect madvise mincore msync mlock mlock2 munlock mlockall munlockall membarrier "
-     "memfd_create pkey_alloc pkey_free pkey_mprotect shmget shmat shmdt"},
+     "brk mmap munmap mremap mprotect mincore msync mlock mlock2 munlock mlockall munlockall membarrier "
+     "memfd_create pkey_alloc pkey_free pkey_mprotect shmat shmdt"},
     // Descriptors.
     {safe,
      "dup dup2 dup3 close_range pipe pipe2 socketpair eventfd eventfd2 epoll_create epoll_create1 epoll_ctl ioctl "
@@ -108,8 +115,8 @@ constexpr CallFamily kCallTable[] = {
      "setxattr lsetxattr fsetxattr listxattr llistxattr flistxattr removexattr lremovexattr fremovexattr"},
     // The process's own attributes.
     {safe,
-     "getpid getppid gettid getpgrp getpgid setpgid getsid setsid getuid geteuid getgid getegid getresuid getresgid "
-     "getgroups setuid setgid setreuid setregid setresuid setresgid setfsuid setfsgid setgroups capget capset prctl "
+     "getpid gettid getuid geteuid getgid getegid getresuid getresgid "
+     "getgroups setuid setgid setreuid setregid setresuid setresgid setfsuid setfsgid setgroups capget capset "
      "arch_prctl getrlimit setrlimit prlimit64 getpriority setpriority ioprio_get ioprio_set sched_getparam "
      "sched_setparam sched_getscheduler sched_setscheduler sched_getattr sched_get_priority_min sched_get_priority_max "
      "set_robust_list get_robust_list rt_sigaction rt_sigprocmask rt_sigpending rt_sigreturn sigaltstack "
@@ -140,6 +147,7 @@ std::string call_name(long number) {
 }  // namespace
 
 int install_filter(const Options& options) {
+  constexpr uint64_t kMemoryAdviceLimit = 26;  // higher values are rare, so they may be trapped
   const std::unique_ptr<void, void (*)(void*)> filter(libseccomp().init(SCMP_ACT_TRACE(0)), libseccomp().release);
   libseccomp().attr_set(filter.get(), SCMP_FLTATR_CTL_OPTIMIZE, 2);  // a binary search
   for (const auto& [number, handler] : call_handlers())
@@ -147,6 +155,9 @@ int install_filter(const Options& options) {
       libseccomp().rule_add_array(filter.get(), SCMP_ACT_ALLOW, static_cast<int>(number), 0, nullptr);
   const scmp_arg_cmp cannot_wait{1, SCMP_CMP_LT, F_SETLKW, 0};
   libseccomp().rule_add_array(filter.get(), SCMP_ACT_ALLOW, SYS_fcntl, 1, &cannot_wait);
+  for (uint64_t advice = 0; advice < kMemoryAdviceLimit; ++advice)
+    if (const scmp_arg_cmp is_it{2, SCMP_CMP_EQ, advice, 0}; advice != MADV_DONTFORK && advice != MADV_WIPEONFORK)
+      libseccomp().rule_add_array(filter.get(), SCMP_ACT_ALLOW, SYS_madvise, 1, &is_it);
   return -libseccomp().load(filter.get());
 }
 

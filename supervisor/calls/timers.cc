@@ -112,6 +112,7 @@ Next on_interval_timer(const Call& call) {
 /// The kernel checks the arguments and chooses the id. Its own timer is never set.
 Next on_timer_create(const Call& call) {
   if (call.perform() != 0) return Next::kResume;
+  ++call.process().timers_created;
   Timer& timer = signal_timer(call, call.thread.get<int>(call.args[2]));
   timer.clock = call.integer(0);
   if (call.args[1] != 0) timer.event = call.thread.get<sigevent>(call.args[1]);

@@ -2,12 +2,17 @@
 #include <linux/futex.h>
 #include <sys/syscall.h>
 
+#include <algorithm>
 #include <climits>
+#include <span>
 
 #include "supervisor/calls/handlers.h"
+#include "supervisor/snapshot/epoll_image.h"
 
 namespace wavetank::supervisor {
 namespace {
+
+constexpr int kMostEpollEvents = 1024;
 
 /// A shared futex may have another address in each process, but the same offset in its page. Waking too many waiters
 /// is legal, because they check the value again.
@@ -38,6 +43,15 @@ Next wait_on_futex(const Call& call, bool with_mask) {
 }
 
 Timeout milliseconds(int count) { return count < 0 ? std::nullopt : Timeout(count * 1_ms); }
+
+/// By the numbers of their descriptors. The kernel's order depends on its history, which a snapshot does not hold.
+void sort_events(int epoll, std::span<epoll_event> events) {
+  std::map<uint64_t, int> numbers;
+  for (const EpollInterest& each : interests_of(epoll)) numbers[each.data] = std::max(numbers[each.data], each.number);
+  std::ranges::sort(events, {}, [&](const epoll_event& each) {
+    return std::pair(numbers[uint64_t{each.data.u64}], uint32_t{each.events});
+  });
+}
 
 /// For the calls that write the remaining time back to the argument `index`.
 Next finish_polling(const Call& call, size_t index, Duration unit) {
@@ -93,9 +107,16 @@ Next on_yield(const Call& call) {
 
 Next on_epoll_wait(const Call& call) {
   call.set_timeout(call.number == SYS_epoll_pwait2 ? call.read_time(call.args[3]) : milliseconds(call.integer(3)));
-  if (!call.watch(call.integer(0), POLLIN) || call.is_ready() ||
-      call.is_interrupted(call.number == SYS_epoll_wait ? 0 : call.args[4]))
-    return Next::kResume;
+  if (!call.watch(call.integer(0), POLLIN)) return Next::kResume;
+  const int epoll = call.thread.watched.back().fd;
+  std::array<epoll_event, kMostEpollEvents> events;
+  const int count = ::epoll_wait(epoll, events.data(), std::min(call.integer(2), kMostEpollEvents), 0);
+  if (count > 0) {
+    if (count > 1) sort_events(epoll, std::span(events).first(count));
+    call.thread.write(call.args[1], {reinterpret_cast<const char*>(events.data()), count * sizeof(epoll_event)});
+    return call.answer(count);
+  }
+  if (count < 0 || call.is_interrupted(call.number == SYS_epoll_wait ? 0 : call.args[4])) return Next::kResume;
   return call.has_expired() ? call.answer(0) : Next::kWait;
 }
 

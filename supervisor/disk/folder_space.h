@@ -18,6 +18,8 @@ class FolderSpace {
   explicit FolderSpace(uint64_t size);
 
   bool holds(const struct stat& file) const { return file.st_dev == device_; }
+  /// After a copy of the folder has been mounted in its place.
+  void move_to(dev_t device) { device_ = device; }
   /// Before a file grows by at most `bytes`. Throws Uncontrollable if the folder has no room for them.
   void claim(const struct stat& file, uint64_t bytes);
   /// Throws likewise, and names the largest folder.

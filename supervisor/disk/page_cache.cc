@@ -31,11 +31,13 @@ ino_t inode_at(const std::filesystem::path& path) {
 
 /// One path for each regular file of the run. A name in remote storage takes precedence.
 std::map<ino_t, std::string> paths_by_inode() {
+  const auto rank = [](const std::string& path) { return std::pair(is_on_disk(path), path); };
   std::map<ino_t, std::string> paths;
   std::error_code ignored;
   for (const auto& entry : std::filesystem::recursive_directory_iterator(kRunFolder, ignored))
     if (entry.symlink_status(ignored).type() == std::filesystem::file_type::regular)
-      if (std::string& path = paths[inode_at(entry)]; path.empty() || is_on_disk(path)) path = entry.path();
+      if (std::string& path = paths[inode_at(entry)]; path.empty() || rank(entry.path()) < rank(path))
+        path = entry.path();
   return paths;
 }
 
@@ -98,19 +100,17 @@ PageCache::Preserved PageCache::preserve(const std::string& path) {
   if (::lstat(path.c_str(), &file.status) != 0 || S_ISDIR(file.status.st_mode)) return file;
   file.link = fmt::format("{}.preserved-{}", kRunFolder, ++last_id_);
   require(::link(path.c_str(), file.link.c_str()) == 0, "preserve " + path);
-  hidden_.emplace(std::pair(file.status.st_dev, file.status.st_ino), file.link);
+  hidden_.emplace(file.status.st_ino, file.link);
   return file;
 }
 
 void PageCache::release(const Preserved& file) {
   if (file.link.empty()) return;
   ::unlink(file.link.c_str());
-  auto entry = hidden_.lower_bound({file.status.st_dev, file.status.st_ino});
+  auto entry = hidden_.lower_bound(file.status.st_ino);
   while (entry->second != file.link) ++entry;
   hidden_.erase(entry);
 }
-
-nlink_t PageCache::hidden_links(const struct stat& file) const { return hidden_.count({file.st_dev, file.st_ino}); }
 
 void PageCache::change_name(uint32_t node, Change change) {
   if (timeline_.now() >= next_write_back_) write_back();
@@ -178,7 +178,7 @@ void PageCache::write_back() {
 void PageCache::revert_contents(uint32_t node, bool partly, std::vector<Loss>& losses) {
   const std::map<ino_t, std::string> named = paths_by_inode();
   std::map<ino_t, std::string> deleted;
-  for (const auto& [file, link] : hidden_) deleted[file.second] = link;
+  for (const auto& [file, link] : hidden_) deleted[file] = link;
   for (auto& [inode, file] : files_) {
     if (file.nodes.erase(node) == 0 || !file.nodes.empty()) continue;
     if (const auto path = named.find(inode); path == named.end()) {

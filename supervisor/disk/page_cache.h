@@ -64,7 +64,7 @@ class PageCache {
   Preserved preserve(const std::string& path);
   void release(const Preserved& file);
   /// How many of the file's links are hidden ones.
-  nlink_t hidden_links(const struct stat& file) const;
+  nlink_t hidden_links(ino_t file) const { return hidden_.count(file); }
   /// After a node has created, renamed or deleted a file or a folder.
   void change_name(uint32_t node, Change change);
   /// A node uses the file. It must not see the file go back in time when another node loses power.
@@ -102,7 +102,7 @@ class PageCache {
   Random random_;
   std::map<ino_t, CachedFile> files_;  // the inodes of the run's folder are the same in every run
   std::map<uint32_t, Journal> journals_;
-  std::multimap<std::pair<dev_t, ino_t>, std::string> hidden_;
+  std::multimap<ino_t, std::string> hidden_;
   Time next_write_back_;
   uint64_t last_id_ = 0;
 };

@@ -4,6 +4,7 @@
 #include <poll.h>
 #include <sys/socket.h>
 #include <sys/un.h>
+#include <unistd.h>
 
 #include <array>
 
@@ -39,6 +40,7 @@ io::Descriptor Wires::attach(int socket) const {
 }
 
 void Wires::name(int socket, uint32_t name) const {
+  ::unlink(fmt::format("{}/{}.socket", folder_, name).c_str());  // an earlier branch may have used the name
   require(call_with_name(::bind, socket, folder_, name), "bind a socket");
 }
 

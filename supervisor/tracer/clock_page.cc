@@ -88,6 +88,22 @@ wavetank_clock_code:
   mov $1000000000, %ecx
   div %rcx
   ret
+  .org 0b + 448                 # executes the calls of an Injection, from r12 on, and then a trapped call
+6:mov (%r12), %rax
+  test %rax, %rax
+  js 7f
+  mov 8(%r12), %rdi
+  mov 16(%r12), %rsi
+  mov 24(%r12), %rdx
+  mov 32(%r12), %r10
+  mov 40(%r12), %r8
+  mov 48(%r12), %r9
+  syscall
+  mov %rax, 56(%r12)
+  add $64, %r12
+  jmp 6b
+7:mov $24, %eax
+  syscall
   .org 0b + 512
   .popsection
 )");
@@ -96,7 +112,8 @@ extern "C" const char wavetank_clock_code[512];
 namespace wavetank::supervisor {
 namespace {
 
-constexpr uint64_t kClockAddress = 0x6f00'0000'0000;
+constexpr uint64_t kClockAddress = ClockPage::kAddress;
+constexpr uint64_t kClockSize = ClockPage::kInjectionArea + ClockPage::kInjectionSize - kClockAddress;
 constexpr uint64_t kPageSize = 4096;
 constexpr int kClockAccess = PROT_READ | PROT_WRITE | PROT_EXEC;
 constexpr const char* kVdsoFunctions[] = {"__vdso_clock_gettime", "__vdso_gettimeofday", "__vdso_time", "__vdso_getcpu",
@@ -130,8 +147,9 @@ int64_t ClockPage::Data::read() {
 ClockPage::ClockPage(std::string path, Duration epoch)
     : path_(std::move(path)), data_(std::bit_cast<Data*>(kClockAddress)) {
   const io::Descriptor file(::open(path_.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0666));
-  require(::pwrite(file.number(), wavetank_clock_code, sizeof wavetank_clock_code, kPageSize) > 0 &&
-              ::mmap(data_, 2 * kPageSize, kClockAccess, MAP_SHARED | MAP_FIXED_NOREPLACE, file.number(), 0) == data_,
+  require(::ftruncate(file.number(), kClockSize) == 0 &&
+              ::pwrite(file.number(), wavetank_clock_code, sizeof wavetank_clock_code, kPageSize) > 0 &&
+              ::mmap(data_, kClockSize, kClockAccess, MAP_SHARED | MAP_FIXED_NOREPLACE, file.number(), 0) == data_,
           "map the clock");
   data_->epoch = epoch.ns;
   data_->uptime = kUptime.ns;
@@ -157,7 +175,7 @@ void ClockPage::install_in_program(const Thread& thread) const {
   thread.write(path, {path_.c_str(), path_.size() + 1});
   const uint64_t file = thread.inject(SYS_openat, {static_cast<uint64_t>(AT_FDCWD), path, O_RDWR});
   const uint64_t mapped =
-      thread.inject(SYS_mmap, {kClockAddress, 2 * kPageSize, kClockAccess, MAP_SHARED | MAP_FIXED_NOREPLACE, file});
+      thread.inject(SYS_mmap, {kClockAddress, kClockSize, kClockAccess, MAP_SHARED | MAP_FIXED_NOREPLACE, file});
   if (mapped != kClockAddress) throw Uncontrollable(thread.process->program + " cannot map the virtual clock");
   thread.inject(SYS_close, {file});
 

@@ -23,6 +23,12 @@ class ClockPage {
     int64_t read();
   };
 
+  static constexpr uint64_t kAddress = 0x6f00'0000'0000;
+  /// After the page of data and the page of code comes the room for the lists of injection.h.
+  static constexpr uint64_t kInjectionCode = kAddress + PAGE_SIZE + 448;
+  static constexpr uint64_t kInjectionArea = kAddress + 2 * PAGE_SIZE;
+  static constexpr uint64_t kInjectionSize = uint64_t{1} << 20;
+
   /// Maps a new file at `path` into this process, at the address that it has in every process.
   ClockPage(std::string path, Duration epoch);
 

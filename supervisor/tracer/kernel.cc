@@ -2,7 +2,6 @@
 #include "supervisor/tracer/kernel.h"
 
 #include <linux/futex.h>
-#include <sys/ptrace.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
@@ -10,21 +9,14 @@
 #include <climits>
 #include <ctime>
 
+#include "supervisor/snapshot/handles.h"
 #include "supervisor/tracer/machine.h"
 
 namespace wavetank::supervisor {
-namespace {
-
-bool descends_from(const Process& process, const Process& ancestor) {
-  for (const Process* each = process.creator; each != nullptr; each = each->creator)
-    if (each == &ancestor) return true;
-  return false;
-}
-
-}  // namespace
 
 Kernel::Kernel(const Options& options)
     : options(options),
+      inherited(own_descriptors()),
       epoch(epoch_of(options)),
       folder(furnish_machine(options)),
       space(options.folder_size),
@@ -67,6 +59,7 @@ void Kernel::end_thread(Thread& thread) {
   scheduler.remove(thread);
   std::erase(thread.process->threads, &thread);
   if (thread.clear_tid != 0) wake_futex(*thread.process, thread.clear_tid, INT_MAX);
+  family.end_thread(thread);
   wake_waiters_of_dead_owners();
 }
 
@@ -94,20 +87,7 @@ void Kernel::end_process(Process& process, int status) {
   processes.erase(process.pid);
   scheduler.note_io();
   space.check();  // a write through a mapping may have filled the folder
-  const auto parent = static_cast<pid_t>(status_field(process_file(process.pid, "status"), "PPid:", 10));
-  for (const auto& [pid, other] : std::map(processes)) {
-    if (other->threads.empty() || (pid != parent && !descends_from(*other, process))) continue;
-    // A child may have asked for a signal at its parent's death. SIGKILL takes it out of its stop.
-    Thread& leader = *other->threads.front();
-    if (uint64_t ignored = 0; ::ptrace(PTRACE_GETEVENTMSG, leader.tid, 0, &ignored) != 0) {
-      reap(*other);
-    } else if (pid == parent) {
-      note_signal(*other, SIGCHLD);
-    } else {
-      leader.signalled = true;
-      scheduler.wake(leader);
-    }
-  }
+  family.end_process(process, status);
   wake_waiters_of_dead_owners();
 }
 

@@ -15,6 +15,7 @@
 #include "supervisor/supervisor.h"
 #include "supervisor/timeline.h"
 #include "supervisor/tracer/clock_page.h"
+#include "supervisor/tracer/family.h"
 #include "supervisor/tracer/scheduler.h"
 
 namespace wavetank::supervisor {
@@ -65,7 +66,8 @@ struct Kernel {
   ino_t stream_inode(const struct stat& file);
 
   Options options;
-  Duration epoch;  ///< the true Unix time at the start
+  std::vector<int> inherited;  ///< the descriptors that the supervisor had before the run
+  Duration epoch;              ///< the true Unix time at the start
   std::string folder;
   FolderSpace space;
   ClockPage clock;
@@ -79,10 +81,16 @@ struct Kernel {
   io::Descriptor notices;                ///< none until a disk is watched
 
   std::map<pid_t, Process*> processes;  ///< the living ones
+  Family family{*this};
   std::optional<int> harness_status;
+  bool is_branch = false;  ///< this supervisor was forked for one branch
+  uint64_t rewinds = 0;
+  /// The first change of a file that a snapshot cannot undo, as "java has written /tmp/state"; "": there was none.
+  std::string changed_on_host;
   std::map<long, uint32_t> call_names;  ///< in `steps`
 
-  // By the inode of the program's descriptor. Inodes differ between runs, so their order must decide nothing.
+  // By the inode of the program's descriptor. Inodes differ between runs, so their order must decide nothing. They
+  // also differ after a restore, so Snapshot::renumber_files() must know each such table.
   std::map<ino_t, Socket*> sockets;
   std::map<ino_t, Timer> timer_wires;
   std::map<ino_t, size_t> signal_wire_indices;
@@ -95,6 +103,7 @@ struct Kernel {
   dev_t proc_device = 0;
   timespec real_start{};
   uint32_t unix_names = 0;  ///< that were chosen for sockets
+  int segments = 0;         ///< the ids that were offered to new System V segments
 
  private:
   void wake_waiters_of_dead_owners();

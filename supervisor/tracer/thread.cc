@@ -97,14 +97,18 @@ void Thread::set_result(long result) const {
   ::ptrace(PTRACE_SETREGS, tid, 0, &changed);
 }
 
-long Thread::perform(long number, const std::array<uint64_t, 6>& arguments) const {
-  const bool altered = number != call_number() || arguments != this->arguments();
+void Thread::alter_call(long number, const std::array<uint64_t, 6>& arguments) const {
   user_regs_struct changed = with_arguments(registers, arguments);
   changed.orig_rax = number;
-  if (altered) ::ptrace(PTRACE_SETREGS, tid, 0, &changed);
+  ::ptrace(PTRACE_SETREGS, tid, 0, &changed);
+}
+
+long Thread::perform(long number, const std::array<uint64_t, 6>& arguments) const {
+  const bool altered = number != call_number() || arguments != this->arguments();
+  if (altered) alter_call(number, arguments);
   ::ptrace(PTRACE_SYSCALL, tid, 0, 0);
   await_stop();
-  changed = registers;
+  user_regs_struct changed = registers;
   changed.rax = result_register(tid);
   if (altered) ::ptrace(PTRACE_SETREGS, tid, 0, &changed);
   return static_cast<long>(changed.rax);

@@ -50,7 +50,18 @@ struct Process {
   bool stalled = false;          ///< by the scheduler
   bool leader_first = false;     ///< Linux offers a signal to the leader before any other thread
   Thread* vfork_parent = nullptr;
-  const Process* creator = nullptr;
+  uint32_t timers_created = 0;  ///< by timer_create()
+
+  // As family.h describes.
+  Process* parent = nullptr;  ///< null: the supervisor
+  const Thread* parent_thread = nullptr;
+  pid_t group = 0;
+  pid_t session = 0;
+  int exit_signal = 0;
+  int death_signal = 0;          ///< PR_SET_PDEATHSIG
+  bool adopts_orphans = false;   ///< PR_SET_CHILD_SUBREAPER
+  bool has_own_program = false;  ///< it has called execve() itself
+  int status = 0;                ///< of a zombie, as waitpid() reports it
 };
 
 /// The state of one system call, from its first attempt to its end.
@@ -132,6 +143,8 @@ struct Thread {
   void set_result(long result) const;
   /// Lets the kernel execute a call that does not block, in place of the current one. Returns its result.
   long perform(long number, const std::array<uint64_t, 6>& arguments) const;
+  /// Replaces the current call, whose `registers` stay as they are.
+  void alter_call(long number, const std::array<uint64_t, 6>& arguments) const;
   /// After perform(): returns to the entry of the original call.
   void rewind() const;
   /// Outside a call: makes the thread execute one.

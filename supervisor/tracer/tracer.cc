@@ -3,11 +3,11 @@
 
 #include <sched.h>
 #include <sys/personality.h>
-#include <sys/prctl.h>
 #include <sys/ptrace.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
 
+#include "supervisor/snapshot/branches.h"
 #include "supervisor/tracer/idle_loop.h"
 #include "supervisor/tracer/instructions.h"
 #include "supervisor/tracer/watchdog.h"
@@ -37,15 +37,41 @@ void start_harness(Kernel& kernel, const std::function<int()>& harness, const Ca
   int status = 0;
   ::waitpid(pid, &status, __WALL);
   errno = WEXITSTATUS(status);
-  require(WIFSTOPPED(status) &&
-              ::ptrace(PTRACE_SETOPTIONS, pid, 0,
-                       PTRACE_O_TRACESECCOMP | PTRACE_O_TRACECLONE | PTRACE_O_TRACEFORK | PTRACE_O_TRACEVFORK |
-                           PTRACE_O_TRACEEXEC | PTRACE_O_TRACESYSGOOD | PTRACE_O_EXITKILL) == 0,
+  require(WIFSTOPPED(status) && ::ptrace(PTRACE_SETOPTIONS, pid, 0, tracing_options()) == 0,
           "trace a process with ptrace and seccomp");
   Thread& thread = kernel.add_thread(pid, nullptr, "the harness");
   thread.process->is_harness = true;
+  Family::add_root(*thread.process);
   thread.process->machine = &kernel.machines[Machine().node];
   ClockPage::install_in_child(thread);
+}
+
+/// The flags of clone() that the call stands for; nothing if it creates neither a thread nor a process.
+std::optional<uint64_t> clone_flags(const Thread& thread, long call) {
+  if (call == SYS_fork) return SIGCHLD;
+  if (call == SYS_vfork) return CLONE_VM | CLONE_VFORK | SIGCHLD;
+  return call == SYS_clone ? std::optional(thread.arguments()[0]) : std::nullopt;
+}
+
+/// Makes the new process a child of the supervisor (see family.h). The thread stops again if the call fails.
+void start_process(const Thread& thread, uint64_t flags) {
+  std::array<uint64_t, 6> arguments =
+      thread.call_number() == SYS_clone ? thread.arguments() : std::array<uint64_t, 6>();
+  arguments[0] = flags | CLONE_PARENT;
+  thread.alter_call(SYS_clone, arguments);
+  ::ptrace(PTRACE_SYSCALL, thread.tid, 0, 0);
+}
+
+/// Gives a thread the registers with which `call` was made, because programs expect a call to keep them.
+void restore_call_registers(Thread& thread, const user_regs_struct call) {
+  thread.load_registers();
+  thread.alter_call(static_cast<long>(call.orig_rax), {call.rdi, call.rsi, call.rdx, call.r10, call.r8, call.r9});
+}
+
+void complete_child_signal(const Thread& thread) {
+  siginfo_t details{};
+  if (::ptrace(PTRACE_GETSIGINFO, thread.tid, 0, &details) == 0 && Family::complete_report(details))
+    ::ptrace(PTRACE_SETSIGINFO, thread.tid, 0, &details);
 }
 
 class Tracer {
@@ -87,11 +113,16 @@ class Tracer {
     // A thread that was woken in vain is back in its loop at once.
     const std::optional<IdleLoop> left = std::exchange(thread.idle_loop, std::nullopt);
     size_t steps = left ? 8 * std::max<size_t>(left->length, 16) : 0;
+    const std::optional<uint64_t> flags = clone_flags(thread, call);
+    bool forks = flags && (*flags & CLONE_THREAD) == 0;
     for (int signal = 0;;) {
       SteppingResult stepped = steps != 0 ? find_idle_loop(thread, std::exchange(steps, 0)) : SteppingResult();
       thread.idle_loop = std::move(stepped.loop);
       if (thread.idle_loop) return;
-      if (!stepped.other_stop) ::ptrace(PTRACE_CONT, thread.tid, 0, signal);
+      if (std::exchange(forks, false))
+        start_process(thread, *flags);
+      else if (!stepped.other_stop)
+        ::ptrace(PTRACE_CONT, thread.tid, 0, signal);
       if (call == SYS_exit_group) return kernel_.reap(*thread.process);
       const int status = stepped.other_stop ? *stepped.other_stop
                                             : await(thread, signal != 0 || call == SYS_execve || call == SYS_execveat);
@@ -107,16 +138,19 @@ class Tracer {
         case PTRACE_EVENT_CLONE:
         case PTRACE_EVENT_FORK:
         case PTRACE_EVENT_VFORK:
-          return adopt_child(thread, call == SYS_clone ? thread.arguments()[0] : call == SYS_vfork ? CLONE_VFORK : 0);
+          return adopt_child(thread, flags.value_or(0));
         case PTRACE_EVENT_EXEC:
           prepare_program(thread);
           break;
         default:
-          if (WSTOPSIG(status) == SIGSTOP) {  // a program's own is never sent
+          if (WSTOPSIG(status) == (SIGTRAP | 0x80)) {  // after start_process()
+            restore_call_registers(thread, thread.registers);
+          } else if (WSTOPSIG(status) == SIGSTOP) {  // a program's own is never sent
             thread.interrupted = false;
             steps = watchdog_.step_budget();
           } else if (WSTOPSIG(status) != SIGSEGV || !instructions_.emulate(thread, kernel_.clock.data())) {
             signal = WSTOPSIG(status);
+            if (signal == SIGCHLD) complete_child_signal(thread);
           } else if (kernel_.clock.data().reads_left < 0) {
             return;  // a loop around rdtsc yields like one around clock_gettime()
           }
@@ -156,8 +190,11 @@ class Tracer {
     Thread& child = kernel_.add_thread(static_cast<pid_t>(tid), (flags & CLONE_THREAD) != 0 ? parent.process : nullptr,
                                        parent.process->program);
     child.await_stop();
+    parent.registers.rax = tid;  // which the kernel sets only later, but a snapshot needs
+    parent.store_registers();
     if (child.process != parent.process) {
-      child.process->creator = parent.process;
+      restore_call_registers(child, parent.registers);
+      Family::add_child(*child.process, parent, flags);
       child.process->machine = parent.process->is_harness ? &kernel_.machine_of(child) : parent.process->machine;
     }
     child.process->has_executed = parent.process->has_executed;
@@ -173,8 +210,9 @@ class Tracer {
     for (Thread* sibling : std::exchange(process.threads, {&thread}))
       if (sibling != &thread) kernel_.scheduler.remove(*sibling);
     const std::string name = process_file(thread.tid, "comm");
+    thread.clear_tid = 0;
     process.program = name.substr(0, name.find('\n'));
-    process.has_executed = true;
+    process.has_executed = process.has_own_program = true;
     kernel_.name_thread(thread);
     ::ptrace(PTRACE_SYSCALL, thread.tid, 0, 0);
     thread.await_stop();
@@ -195,13 +233,25 @@ class Tracer {
 
 }  // namespace
 
+long tracing_options() {
+  return PTRACE_O_TRACESECCOMP | PTRACE_O_TRACECLONE | PTRACE_O_TRACEFORK | PTRACE_O_TRACEVFORK | PTRACE_O_TRACEEXEC |
+         PTRACE_O_TRACESYSGOOD | PTRACE_O_EXITKILL;
+}
+
 int run_traced(Kernel& kernel, const std::function<int()>& harness, const CallHandling& calls) {
-  ::prctl(PR_SET_CHILD_SUBREAPER, 1);  // the namespace's init would reap orphans at moments of its own
   Instructions instructions;
   start_harness(kernel, harness, calls);
   ::signal(SIGPIPE, SIG_IGN);
+  ::signal(SIGCHLD, SIG_IGN);  // a process that a branch's supervisor has reaped must not stay this one's zombie
   Tracer tracer(kernel, instructions, calls);
-  while (!kernel.harness_status) tracer.take_turn(kernel.scheduler.next());
+  const Duration period = kernel.options.rewind_period;
+  for (Time next_rewind = Time{} + period; !kernel.harness_status;) {
+    if (period > 0_s && kernel.timeline.now() >= next_rewind) {
+      kernel.rewinds += rewind_run(kernel) ? 1 : 0;
+      next_rewind = kernel.timeline.now() + period;
+    }
+    tracer.take_turn(kernel.scheduler.next());
+  }
   return *kernel.harness_status;
 }
 

@@ -19,6 +19,9 @@ struct CallHandling {
   Next (*handle)(Kernel&, Thread&);
 };
 
+/// For PTRACE_SETOPTIONS.
+long tracing_options();
+
 /// Returns the wait status of the harness. Throws Uncontrollable.
 int run_traced(Kernel& kernel, const std::function<int()>& harness, const CallHandling& calls);
 

@@ -34,6 +34,10 @@ Watchdog::Watchdog(Duration limit) : limit_(limit) {
 
 Watchdog::~Watchdog() { set_watchdog_period(0_s); }
 
+Watchdog::Pause::Pause() { set_watchdog_period(0_s); }
+
+Watchdog::Pause::~Pause() { set_watchdog_period(kWatchdogPeriod); }
+
 void Watchdog::restart() {
   first_cpu_time_.reset();
   asleep_ = 0_s;

@@ -10,6 +10,13 @@ namespace wavetank::supervisor {
 /// Its timer interrupts the supervisor's waitpid() regularly.
 class Watchdog {
  public:
+  /// Stops the timer for its lifetime. It also starts the timer in a child that was forked meanwhile.
+  struct Pause {
+    Pause();
+    Pause(const Pause&) = delete;
+    ~Pause();
+  };
+
   explicit Watchdog(Duration limit);
   Watchdog(const Watchdog&) = delete;
   ~Watchdog();

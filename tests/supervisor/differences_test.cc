@@ -221,53 +221,79 @@ NamedProbes probes_of_transfers() {
 }
 
 NamedProbes probes_of_signals() {
-  return {{"`connect` with `SA_RESTART`",
-           [] {
-             Connection ends;
-             ::listen(ends.listener, 0);
-             connect_to(ends.client, "127.0.0.1", 80);
-             ::signal(SIGUSR1, [](int) {});
-             const std::jthread other([&, caller = ::gettid()] {
-               await_sleep_of(caller);
-               ::tgkill(::getpid(), caller, SIGUSR1);
-               ::accept(ends.listener, nullptr, nullptr);
-             });
-             result_is(connect_to(::socket(AF_INET, SOCK_STREAM, 0), "127.0.0.1", 80));
-           }},
-          {"does `waitpid` report a stopped child?",
-           [] {
-             const pid_t child = spawn([] { sleep_for(3600_s); });
-             ::kill(child, SIGSTOP);
-             answer_is(reports_stop(child));
-           }},
-          {"does stopping and continuing a process interrupt `epoll_wait`?",
-           [] {
-             const pid_t child = spawn([] {
-               epoll_event event{};
-               answer_is(::epoll_wait(::epoll_create1(0), &event, 1, 3'600'000) < 0);
-             });
-             await_sleep_of(child);
-             ::kill(child, SIGSTOP);
-             reports_stop(child);
-             ::kill(child, SIGCONT);
-             ::waitpid(child, nullptr, 0);
-           }},
-          {"does a POSIX timer queue only one real-time signal?", [] {
-             sigset_t set{};
-             ::sigaddset(&set, SIGRTMIN);
-             ::sigprocmask(SIG_BLOCK, &set, nullptr);
-             sigevent event{};
-             event.sigev_signo = SIGRTMIN;
-             timer_t timer{};
-             const itimerspec often{{0, 2'000'000}, {0, 2'000'000}};
-             ::timer_create(CLOCK_MONOTONIC, &event, &timer);
-             ::timer_settime(timer, 0, &often, nullptr);
-             sleep_for(20_ms);
-             ::timer_delete(timer);
-             int count = 0;
-             for (const timespec none{}; ::sigtimedwait(&set, nullptr, &none) > 0;) ++count;
-             answer_is(count <= 1);
-           }}};
+  return {
+      {"`connect` with `SA_RESTART`",
+       [] {
+         Connection ends;
+         ::listen(ends.listener, 0);
+         connect_to(ends.client, "127.0.0.1", 80);
+         ::signal(SIGUSR1, [](int) {});
+         const std::jthread other([&, caller = ::gettid()] {
+           await_sleep_of(caller);
+           ::tgkill(::getpid(), caller, SIGUSR1);
+           ::accept(ends.listener, nullptr, nullptr);
+         });
+         result_is(connect_to(::socket(AF_INET, SOCK_STREAM, 0), "127.0.0.1", 80));
+       }},
+      {"does `waitpid` report a stopped child?",
+       [] {
+         const pid_t child = spawn([] { sleep_for(3600_s); });
+         ::kill(child, SIGSTOP);
+         answer_is(reports_stop(child));
+       }},
+      {"does `/proc` show a child that has exited and has not been waited for?",
+       [] {
+         const pid_t child = spawn([] {});
+         siginfo_t ignored{};
+         ::waitid(P_PID, child, &ignored, WEXITED | WNOWAIT);
+         answer_is(::access(fmt::format("/proc/{}", child).c_str(), F_OK) == 0);
+       }},
+      {"does `SA_NOCLDWAIT` remove a child that has exited?",
+       [] {
+         struct sigaction action {};
+         action.sa_flags = SA_NOCLDWAIT;
+         ::sigaction(SIGCHLD, &action, nullptr);
+         spawn([] {});
+         answer_is(::wait(nullptr) < 0);
+       }},
+      {"`madvise` with `MADV_WIPEONFORK`",
+       [] {
+         result_is(::madvise(::mmap(nullptr, 1, PROT_READ, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0), 1, MADV_WIPEONFORK));
+       }},
+      {"does a child get memory that is marked with `MADV_DONTFORK`?",
+       [] {
+         void* const page = ::mmap(nullptr, 1, PROT_READ, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+         ::madvise(page, 1, MADV_DONTFORK);
+         run_on_node([&] { answer_is(::msync(page, 1, MS_ASYNC) == 0); });
+       }},
+      {"does stopping and continuing a process interrupt `epoll_wait`?",
+       [] {
+         const pid_t child = spawn([] {
+           epoll_event event{};
+           answer_is(::epoll_wait(::epoll_create1(0), &event, 1, 3'600'000) < 0);
+         });
+         await_sleep_of(child);
+         ::kill(child, SIGSTOP);
+         reports_stop(child);
+         ::kill(child, SIGCONT);
+         ::waitpid(child, nullptr, 0);
+       }},
+      {"does a POSIX timer queue only one real-time signal?", [] {
+         sigset_t set{};
+         ::sigaddset(&set, SIGRTMIN);
+         ::sigprocmask(SIG_BLOCK, &set, nullptr);
+         sigevent event{};
+         event.sigev_signo = SIGRTMIN;
+         timer_t timer{};
+         const itimerspec often{{0, 2'000'000}, {0, 2'000'000}};
+         ::timer_create(CLOCK_MONOTONIC, &event, &timer);
+         ::timer_settime(timer, 0, &often, nullptr);
+         sleep_for(20_ms);
+         ::timer_delete(timer);
+         int count = 0;
+         for (const timespec none{}; ::sigtimedwait(&set, nullptr, &none) > 0;) ++count;
+         answer_is(count <= 1);
+       }}};
 }
 
 NamedProbes probes_of_clocks() {

@@ -26,6 +26,7 @@
 #include <thread>
 
 #include "supervisor/calls/table.h"
+#include "tests/supervisor/family_probes.h"
 #include "tests/supervisor/feature_probes.h"
 #include "tests/supervisor/probe.h"
 
@@ -467,16 +468,19 @@ void probe_machine() {
 
 TEST_F(Supervised, every_emulated_call_behaves_as_on_the_real_kernel) {
   std::set<std::string> seen;
-  std::vector<Probe> probes{
-      probe_futexes,    probe_polling,      probe_large_transfers, probe_messages, probe_connecting, probe_closing,
-      probe_clocks,     probe_timers,       probe_interruption,    probe_signals,  probe_processes,  probe_files,
-      probe_file_dates, probe_robust_mutex, probe_machine,         probe_fifos,    probe_own_filter};
+  std::vector<Probe> probes{probe_futexes,      probe_polling,      probe_large_transfers, probe_messages,
+                            probe_connecting,   probe_closing,      probe_clocks,          probe_timers,
+                            probe_interruption, probe_signals,      probe_processes,       probe_files,
+                            probe_file_dates,   probe_robust_mutex, probe_machine,         probe_fifos,
+                            probe_own_filter,   probe_groups,       probe_orphans,         probe_child_signal};
   if (::access("/proc/net/if_inet6", F_OK) == 0) probes.emplace_back(probe_ipv6);
   for (const Probe& probe : probes) {
     const std::string real = on_real_kernel(probe).notes;
     ASSERT_EQ(real.find("crashed"), std::string::npos) << real;
     for (uint64_t seed = 1; seed <= 3; ++seed) {
       const Observed supervised = as_program(probe, {.seed = seed, .keep_steps = true});
+      const Observed rewound = as_program(probe, {.seed = seed, .keep_steps = true, .rewind_period = 3_ms});
+      EXPECT_EQ(rewound.error + first_difference(supervised.trace, rewound.trace) + rewound.notes, real);
       EXPECT_EQ(supervised.error + supervised.notes, real) << "seed " << seed;
       seen.insert(supervised.trace.names.begin(), supervised.trace.names.end());
     }
