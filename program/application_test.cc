@@ -15,6 +15,7 @@
 #include "real/application/known_failures.h"
 #include "real/reference/runtime.h"
 #include "real/run/problems.h"
+#include "real/run/real_keys.h"
 #include "real/run/virtual_time.h"
 #include "scenarios/suite/retrial.h"
 #include "scenarios/suite/verdict.h"
@@ -81,7 +82,7 @@ class ApplicationTest {
   }
 
   std::string origin() const {
-    const bool by_default = real::runtime_of(scenario_).defaults_to_virtual_time();
+    const bool by_default = defaults_to_virtual_time(scenario_);
     return fmt::format("wavetank {} {}{}", request_.command == Command::kExplore ? "explore --real" : "test",
                        escape::shell(scenario_.path),
                        request_.real.wall_time                      ? " --wall-time"
@@ -185,7 +186,7 @@ Request with_mode_of(const scenarios::Scenario& scenario, Request request) {
                                         ? real::check_virtual_time()
                                         : make_error(ErrorCode::kInvalid, "virtual time needs isolation");
       !possible) {
-    tell(fmt::format("warning: {} runs in wall time, where its failure may not repeat: {}", scenario.path,
+    tell(fmt::format("warning: {} runs in wall time, where no run repeats exactly: {}", scenario.path,
                      possible.error().message));
     return request;
   }
@@ -200,7 +201,9 @@ Request with_mode_of(const scenarios::Scenario& scenario, Request request) {
 }  // namespace
 
 bool defaults_to_virtual_time(const scenarios::Scenario& scenario) {
-  return !scenario.reproduces.mode.empty() || real::runtime_of(scenario).defaults_to_virtual_time();
+  const std::string key = real::time_key_of(scenario);
+  if (!scenario.reproduces.mode.empty() || key == "virtual") return true;
+  return key != "wall" && real::runtime_of(scenario).defaults_to_virtual_time();
 }
 
 int test_scenarios(const Request& request, const std::vector<scenarios::Scenario>& scenarios, RealRuns& runs,

@@ -29,6 +29,7 @@
 #include "real/measurement.h"
 #include "real/record/file.h"
 #include "real/run/problems.h"
+#include "real/run/real_keys.h"
 #include "real/sweep.h"
 #include "scenarios/suite/retrial.h"
 #include "scenarios/suite/verdict.h"
@@ -250,6 +251,8 @@ int run_on_real_processes(const Request& asked) {
   request.seeds_given = asked.seeds_given;
   const bool exact = std::ranges::any_of(plan.scenarios, defaults_to_virtual_time);
   request.real.deterministic |= exact && request.check_determinism > Probability::never();
+  request.real.deterministic |= request.command == Command::kSweep && !request.real.wall_time &&
+                                std::ranges::count(plan.scenarios, "virtual", real::time_key_of) != 0;
   if (request.command == Command::kReplay) {
     if (request.replay.step || plan.scenarios.front().faults.faults.empty())
       return real_failure({ErrorCode::kInvalid,

@@ -60,6 +60,14 @@ void name_outlasted_limit(real::FoundFailure& failure) {
   if (!real->causes.empty()) real->causes.front() = *real->cause;
 }
 
+/// A run in another environment may have replaced the failure's own, so the sentences name no times.
+void add_narrowness(real::FoundFailure& failure) {
+  std::optional<scenarios::RealRun>& real = failure.run.real;
+  if (!real || !real->cause || failure.narrowness.empty()) return;
+  real->cause->story += " " + failure.narrowness;
+  if (!real->causes.empty()) real->causes.front() = *real->cause;
+}
+
 void keep_unconfirmed(const Request& request, const real::Record& record, scenarios::RealSearch& search) {
   const Result<std::string> folder = real::create_new_folder(request.failures, search.scenario + "-unconfirmed");
   const std::string path = fmt::format("{}/{}{}", folder.value_or(""), search.scenario, real::kRecordEnding);
@@ -115,6 +123,7 @@ Result<scenarios::SuiteResult> run_search(const Request& request, real::SearchSu
     real::give_exact_seed(failure, settings);
     real::accept_known_failures(failure.scenario, real::faults_of_trial(failure.trial), failure.run);
     name_outlasted_limit(failure);
+    add_narrowness(failure);
     runs.keep_failure(failure.scenario, failure.run, origin, failure.record ? &*failure.record : nullptr);
     suite.scenarios.push_back(scenarios::judge(asked_of_real(failure.scenario), {&failure.run}, true));
     suite.runs.push_back(std::move(failure.run));

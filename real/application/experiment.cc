@@ -118,7 +118,10 @@ class ApplicationExperiment final : public Experiment {
                 .settle = std::max(spec_.settle, run_.commit_interval + run_.commit_interval / 4),
                 .failure_timeout = kFurtherPatience,
                 .headers = recorded_headers(spec_),
-                .date = spec_.date};
+                .date = spec_.date,
+                .pace = spec_.pace};
+    // Only results that name their input can be judged after a part of it.
+    if (run_.origins.empty() || spec_.backlog) setup.pace = {};
     for (const InputSpec& input : spec_.inputs)
       if (input.is_topic())
         setup.topics.push_back({input.name, read_sample(input).map(&Sample::partitions).value_or(1), true});

@@ -12,6 +12,7 @@
 #include "real/job/verification.h"
 #include "real/kafka/servers.h"
 #include "real/run/problems.h"
+#include "real/run/variations.h"
 #include "scenarios/text/roster.h"
 #include "systems/barrier/copies/spec.h"
 #include "systems/pipeline/machines.h"
@@ -148,6 +149,8 @@ Setup job_setup(const scenarios::Scenario& scenario) {
               .keys = "real."};
   setup.kafka = job_kafka(scenario, setup.roster);
   setup.date = real.date;
+  setup.pace = real.pace;
+  setup.generated_input = job_variations().input(scenario) == Variations::Input::kGenerated;
   for (const engine::TopicPlan& topic : engine::make_plan(pipeline::job_of(scenario)).topics)
     setup.topics.push_back({topic.vertex, topic.partitions, topic.input, !topic.input});
   std::stable_partition(setup.topics.begin(), setup.topics.end(), [](const TopicSetup& topic) { return topic.input; });

@@ -100,7 +100,7 @@ void ProcessCluster::report(NodeId node, Event event) {
 }
 
 void ProcessCluster::skip(Duration time) {
-  for (const auto& [at, call] : std::exchange(calls_, {})) calls_.emplace(at - time, call);
+  for (const auto& [call, observer] : std::exchange(calls_, {})) call_at(call.first - time, observer, call.second);
 }
 
 void ProcessCluster::forget(Observer* observer) {
@@ -399,8 +399,8 @@ Time ProcessCluster::step(Time deadline) {
   world_.loop.run_once(due == Time::never() ? due : origin_ + (due - Time{}));
   const Time woke = std::min(due, now());
   while (next_call() <= now()) {
-    const auto [observer, token] = calls_.extract(calls_.begin()).mapped();
-    observer->due(token);
+    const auto call = calls_.extract(calls_.begin());
+    call.mapped()->due(call.key().second);
   }
   look_for_traffic();
   return woke;

@@ -72,7 +72,7 @@ class ProcessCluster final : public Cluster, private RelayRules {
   /// Passes an event to the observers.
   void report(NodeId node, Event event);
   /// When the earliest call is due; Time::never() if there is none.
-  Time next_call() const { return calls_.empty() ? Time::never() : calls_.begin()->first; }
+  Time next_call() const { return calls_.empty() ? Time::never() : calls_.begin()->first.first; }
   /// Makes all calls due earlier, as if this much time had passed for the faults.
   void skip(Duration time);
   /// Drops all calls, and no longer tells `observer` of anything.
@@ -99,7 +99,7 @@ class ProcessCluster final : public Cluster, private RelayRules {
   Time now() const override;
   void watch(Observer* observer) override { observers_.push_back(observer); }
   void watch_effects(Observer* observer) override { effect_observers_.push_back(observer); }
-  void call_at(Time at, Observer* observer, uint64_t token) override { calls_.insert({at, {observer, token}}); }
+  void call_at(Time at, Observer* observer, uint64_t token) override { calls_.insert({{at, token}, observer}); }
   bool run_until(Time until) override;
 
   // Only in virtual time.
@@ -178,7 +178,8 @@ class ProcessCluster final : public Cluster, private RelayRules {
   Time next_traffic_check_;
   std::vector<Observer*> observers_;
   std::vector<Observer*> effect_observers_;
-  std::multimap<Time, std::pair<Observer*, uint64_t>> calls_;
+  // By time and token, so that the order of simultaneous calls does not depend on when they were asked for.
+  std::multimap<std::pair<Time, uint64_t>, Observer*> calls_;
   bool whole_logs_ = false;
   Time origin_;  // time 0, by the loop's clock
 };

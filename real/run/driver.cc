@@ -1,4 +1,7 @@
 // Offsets, requests and silence only say when to look. The verdict comes from the record, outside the sandbox.
+//
+// Until the faults are healed, the driver may stand for several plans, and must ask the PlanSet before it acts on one.
+// It wakes up for each examination anyway, so a later deadline of a plan makes no difference before then.
 #include "real/run/driver.h"
 
 #include <fmt/format.h>
@@ -8,12 +11,16 @@
 #include "env/counted.h"
 #include "faults/injector.h"
 #include "faults/judge.h"
+#include "faults/planned_end.h"
 #include "faults/rolling_deploy.h"
 #include "real/judge/review.h"
 #include "real/progress/input_failure.h"
 #include "real/run/deployment.h"
 #include "real/run/finish.h"
 #include "real/run/machines.h"
+#include "real/run/pacer.h"
+#include "real/run/partial_run.h"
+#include "real/run/real_keys.h"
 #include "scenarios/run/trace/overview.h"
 #include "scenarios/run/world/run_driver.h"
 
@@ -24,23 +31,44 @@ constexpr Duration kExaminationPeriod = 300_ms;
 constexpr Duration kProgressPeriod = 20_s;
 constexpr Duration kInputFailurePatience = 20_s;
 
+double as_speed(const Decimal& value) {
+  constexpr int kDecimals = 6;
+  return static_cast<double>(saturated_to(value, kDecimals)) / 1e6;
+}
+
+/// A fault with `until` may have ended long before its planned end.
+Time end_of_faults(const faults::FaultPlan& plan, const std::vector<faults::LedgerEntry>& ledger) {
+  Time last;
+  for (const faults::LedgerEntry& fault : ledger) {
+    if (!fault.ended) return faults::planned_end(plan, ledger);
+    last = std::max(last, fault.end);
+  }
+  return last;
+}
+
 class Driver {
  public:
-  Driver(const Experiment& experiment, uint64_t seed, const RealOptions& options, const World& world)
+  Driver(const Experiment& experiment, BranchedPlans plans, uint64_t seed, const RealOptions& options,
+         const World& world)
       : experiment_(experiment),
         options_(options),
         deployment_(experiment, seed, options, world),
-        plan_(faults::expand(with_real_full_disks(experiment.scenario().faults), setup_.roster, input_.duration(),
-                             Random(seed).child("faults"))) {
+        plans_(expanded(std::move(plans.plans), seed), std::move(plans.branch)) {
     if (options.whole_logs) site_.cluster.keep_whole_logs();
     site_.tasks.emplace_back([this] { serve(); });
+    site_.before_sleep = [this](Time wake) { plans_.before_sleep(wake); };
   }
 
   Record run() {
-    try_network_faults();
+    if (!options_.deterministic) try_network_faults();
     deployment_.start();
-    send_input();
-    converge();
+    begin_input();
+    if (setup_.pace.given()) {
+      send_paced_input();
+    } else {
+      send_input();
+      converge();
+    }
     site_.annotate(kNoNode, "the run ends, and all processes are killed");
     return snapshot();
   }
@@ -48,44 +76,108 @@ class Driver {
  private:
   Record& record() { return site_.recorder.record(); }
 
+  std::vector<RunPlan> expanded(std::vector<RunPlan> plans, uint64_t seed) const {
+    for (RunPlan& plan : plans)
+      plan.faults = faults::expand(with_real_full_disks(plan.faults), setup_.roster, input_.duration(),
+                                   Random(seed).child("faults"));
+    return plans;
+  }
+
   void try_network_faults() {
     for (const char* kind : {"partition", "replace", "limit_bandwidth"}) {
-      if (std::ranges::count(plan_.faults, std::string_view(kind), &faults::Fault::kind) == 0) continue;
+      const auto has_it = [&](const RunPlan& plan) {
+        return std::ranges::count(plan.faults.faults, std::string_view(kind), &faults::Fault::kind) != 0;
+      };
+      if (!plans_.agree(has_it)) continue;
       const std::string purpose = fmt::format("the fault `{}`", kind);
       site_.world.network.limit({{{0, 1}, {kind == std::string_view("limit_bandwidth") ? 1'000'000U : 0U}}}, purpose);
       site_.world.network.limit({}, purpose);
     }
   }
 
-  /// A fault with `until` may have ended long before its planned end.
-  Time end_of_faults() const {
-    Time last;
-    for (const faults::LedgerEntry& fault : injector_->ledger()) {
-      if (!fault.ended) return injector_->last_planned_end();
-      last = std::max(last, fault.end);
+  void begin_input() {
+    if (setup_.pace.given()) {
+      options_.progress("sending input while the faults need it");
+      deployment_.keep_topic_records();
+    } else if (!setup_.backlog) {
+      options_.progress("sending input for " + for_people(input_.last_due() - Time{}));
     }
-    return last;
+    deployment_.begin_input();
+    site_.recorder.on_line = [this](NodeId node, const std::string& line) { failure_.note_line(node, line); };
+    injector_ = &plans_.arm(site_.cluster, Random(record().header.seed).child("faults"), site_.recorder.history(),
+                            setup_.roster);
+    site_.recorder.report_events(site_.cluster);
+  }
+
+  /// Calls `step` with a deadline for as long as `end_of` gives the plan a time.
+  void step_until(const std::function<std::optional<Time>(const RunPlan&)>& end_of,
+                  const std::function<void(Time)>& step) {
+    const auto deadline_of = [&](const RunPlan& plan) {
+      const std::optional<Time> end = end_of(plan);
+      return end ? std::optional(std::min(*end, next_examination_)) : std::nullopt;
+    };
+    while (const std::optional<Time> deadline = plans_.agree(deadline_of)) {
+      step(*deadline);
+      examine();
+    }
+  }
+
+  void step_until(const std::function<Time(const RunPlan&)>& time_of) {
+    Time now = site_.now();
+    const auto end_of = [&](const RunPlan& plan) {
+      const Time end = time_of(plan);
+      return now < end ? std::optional(end) : std::nullopt;
+    };
+    step_until(end_of, [&](Time deadline) {
+      site_.step(deadline);
+      now = site_.now();
+    });
+  }
+
+  void heal() {
+    plans_.choose_one();
+    injector_->heal();
   }
 
   void send_input() {
-    if (!setup_.backlog) options_.progress("sending input for " + for_people(input_.last_due() - Time{}));
-    deployment_.begin_input();
-    site_.recorder.on_line = [this](NodeId node, const std::string& line) { failure_.note_line(node, line); };
-    const Random random = Random(record().header.seed).child("faults");
-    injector_.emplace(site_.cluster, plan_, random, &site_.recorder.history(), setup_.roster).arm();
-    site_.recorder.report_events(site_.cluster);
-    while (site_.now() < time_of_healing()) {
-      site_.step(std::min(time_of_healing(), next_examination_));
-      examine();
-    }
-    injector_->heal();
+    step_until([&](const RunPlan& plan) { return time_of_healing(plan); });
+    heal();
     record().ending.input_ended = Time{} + input_.duration();
   }
 
+  void send_paced_input() {
+    const double speed = as_speed(setup_.pace.speed);
+    input_.set_speed(speed);
+    step_until([](const RunPlan& plan) { return Time{} + plan.pace.from; });
+    const auto [first_speed, idle] =
+        plans_.agree([](const RunPlan& plan) { return std::pair(as_speed(plan.pace.first_speed), plan.pace.idle); });
+    Pacer pacer(deployment_, *injector_,
+                {speed, first_speed > 0 ? first_speed : speed, idle, experiment_.scenario().expect.converge_within});
+    step_until(
+        [&](const RunPlan& plan) {
+          return pacer.end_of_injection(plan.faults, plans_.ledger_of(plan), plan.pace.patience);
+        },
+        [&](Time deadline) { pacer.flow(deadline); });
+    heal();
+    const Time healed = site_.now();
+    pacer.recover(healed, plans_.agree([](const RunPlan& plan) { return plan.pace.patience; }));
+    const bool ran_dry = input_.is_exhausted();
+
+    options_.progress("waiting for the application to catch up");
+    PartialRun partial(deployment_, experiment_, setup_.pace.commit_period);
+    const InterimVerdict verdict = partial.settle(healed, retransmission_delay(injector_->ledger(), site_.now()));
+    const bool is_right = !verdict.obstacle && verdict.data.violation.empty() && partial.await_late_results().empty();
+    if (!is_right && !partial.has_lasting_duplicates())
+      partial.finish(retransmission_delay(injector_->ledger(), site_.now()));
+    Ending& ending = record().ending;
+    if (ran_dry) ending.input_ended = std::min(ending.input_ended, healed);
+  }
+
   /// A fault that waits for a request stays armed for as long as a backlog gives results.
-  Time time_of_healing() const {
-    const Time planned = std::max(input_.last_due(), end_of_faults()) + scenarios::kBeforeHealing;
-    if (!setup_.backlog || std::ranges::all_of(injector_->ledger(), &faults::LedgerEntry::started)) return planned;
+  Time time_of_healing(const RunPlan& plan) const {
+    const std::vector<faults::LedgerEntry> ledger = plans_.ledger_of(plan);
+    const Time planned = std::max(input_.last_due(), end_of_faults(plan.faults, ledger)) + scenarios::kBeforeHealing;
+    if (!setup_.backlog || std::ranges::all_of(ledger, &faults::LedgerEntry::started)) return planned;
     const Silence& silence = site_.silence;
     const Duration patience =
         silence.has_results() ? silence.needed(setup_.settle, commit_interval_) : kInputFailurePatience;
@@ -96,7 +188,7 @@ class Driver {
     for (; noted_inputs_ < record().input.size(); ++noted_inputs_) failure_.note_input();
     if (const Time last = site_.silence.last_result(); std::exchange(noted_result_, last) != last)
       failure_.note_result(last);
-    if (injector_) deployment_.copy_ledger(injector_->ledger(), 0);
+    if (injector_ != nullptr) deployment_.copy_ledger(injector_->ledger(), 0);
   }
 
   /// Does what would cost too much at every step.
@@ -149,6 +241,7 @@ class Driver {
   Record snapshot() {
     deployment_.copy_ledger(injector_->ledger(), 0);
     Record copy = deployment_.snapshot();
+    if (setup_.pace.given()) experiment_.fit_to_input(copy);
     const faults::History& history = site_.recorder.history();
     for (const Disruption& each : faults::disruptions_in(history, injector_->ledger(), injector_->harms()))
       copy.faults.disrupted.push_back({each.span.began, each.span.ended});
@@ -165,8 +258,8 @@ class Driver {
   const Setup& setup_ = deployment_.site().setup;
   Site& site_ = deployment_.site();
   InputFeeder& input_ = deployment_.input();
-  faults::FaultPlan plan_;
-  std::optional<faults::Injector> injector_;  // from time 0 on
+  PlanSet plans_;
+  faults::Injector* injector_ = nullptr;  // from time 0 on
   InputFailure failure_;
   size_t noted_inputs_ = 0;
   Time next_examination_;
@@ -177,7 +270,14 @@ class Driver {
 }  // namespace
 
 Record drive(const Experiment& experiment, uint64_t seed, const RealOptions& options, const World& world) {
-  return Driver(experiment, seed, options, world).run();
+  return drive(experiment, {{{experiment.scenario().faults, pace_of(experiment.scenario())}}, nullptr}, seed, options,
+               world);
+}
+
+Record drive(const Experiment& experiment, BranchedPlans plans, uint64_t seed, const RealOptions& options,
+             const World& world) {
+  if (plans.plans.front().pace.given()) start_jvms_quickly();
+  return Driver(experiment, std::move(plans), seed, options, world).run();
 }
 
 }  // namespace wavetank::real

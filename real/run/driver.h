@@ -7,6 +7,7 @@
 
 #include "real/kafka/installation.h"
 #include "real/run/experiment.h"
+#include "real/run/plan_set.h"
 #include "real/run/virtual_time.h"
 
 namespace wavetank::real {
@@ -43,5 +44,13 @@ struct RealOptions {
 
 /// Abandons the run if it cannot start, or if the application fails before any fault.
 Record drive(const Experiment& experiment, uint64_t seed, const RealOptions& options, const World& world);
+
+struct BranchedPlans {
+  std::vector<RunPlan> plans;  ///< as their scenarios have them
+  BranchPlans branch;
+};
+/// The same with other plans than the experiment's own. Returns once in each branch.
+Record drive(const Experiment& experiment, BranchedPlans plans, uint64_t seed, const RealOptions& options,
+             const World& world);
 
 }  // namespace wavetank::real

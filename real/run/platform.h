@@ -26,6 +26,8 @@ struct World {
   Processes& processes;
   Broker& broker;
   VirtualMachines* machines = nullptr;  ///< only in virtual time
+  /// As supervisor::branch(); null if this world cannot branch. Each branch ends by returning from the WorldWork.
+  std::function<size_t(size_t count)> branch = {};
 };
 
 struct WorldOrder {
@@ -39,6 +41,9 @@ struct WorldOrder {
   bool disk_faults = false;                     ///< as has_disk_faults()
   std::string date = {};                        ///< as in Setup
   const MinimalEnvironment* minimal = nullptr;  ///< null: the programs inherit the user's environment
+  /// Of a work that branches: gets what each branch returns, or why it was abandoned, in a process of the sandbox.
+  /// The platform then returns no bytes, and fails only if the world as a whole cannot go on.
+  std::function<void(const Result<Bytes>&, const supervisor::Trace&)> take_branch = {};
 };
 
 using WorldWork = std::function<Bytes(const World&)>;

@@ -37,6 +37,28 @@ std::string difference_of_replay(const supervisor::Trace& trace, const superviso
 
 }  // namespace
 
+WorldOrder world_order(const Experiment& experiment, const Setup& setup, uint64_t seed, const RealOptions& options) {
+  return {.sandbox = {.isolated = options.isolated, .stop = options.stop},
+          .roster = setup.roster,
+          .kafka = options.kafka,
+          .seed = seed,
+          .keep_steps = options.keep_steps,
+          .plain_broker = setup.kafka.combined ? setup.kafka.properties : "",
+          .disk_faults = has_disk_faults(experiment.scenario().faults.faults),
+          .date = setup.date};
+}
+
+Result<Record> record_from(const Result<Bytes>& bytes, const supervisor::Trace& trace, const RealOptions& options) {
+  Result<Record> record = bytes.and_then([](const Bytes& own) { return decode<Record>(own); });
+  if (!record) return record;
+  record->header.digest = trace.digest;
+  for (const supervisor::UnknownCall& call : trace.unknown_calls)
+    record->header.unknown_calls.push_back({Time{} + 1_ms * (call.unix_ms - record->header.began_unix_ms),
+                                            escape::valid_utf8(call.program), call.name,
+                                            std::ranges::count(options.usual_calls, call.name) != 0});
+  return record;
+}
+
 RealOutcome run_real(const Experiment& experiment, uint64_t seed, const RealOptions& options) {
   const scenarios::Scenario& scenario = experiment.scenario();
   const Time began = scenarios::wall_clock();
@@ -49,24 +71,13 @@ RealOutcome run_real(const Experiment& experiment, uint64_t seed, const RealOpti
   if (options.deterministic && options.minimal_environment) minimal.emplace(setup, options.kafka);
   const auto work = [&](const World& world) { return encode(drive(experiment, seed, options, world)); };
   supervisor::Trace trace;
-  const WorldOrder order{{*folder, options.isolated, options.stop},
-                         setup.roster,
-                         options.kafka,
-                         seed,
-                         &trace,
-                         options.keep_steps,
-                         setup.kafka.combined ? setup.kafka.properties : "",
-                         has_disk_faults(scenario.faults.faults),
-                         setup.date,
-                         minimal ? &*minimal : nullptr};
-  Result<Record> record =
-      options.platform(order, work).and_then([](const Bytes& bytes) { return decode<Record>(bytes); });
+  WorldOrder order = world_order(experiment, setup, seed, options);
+  order.sandbox.folder = *folder;
+  order.trace = &trace;
+  order.minimal = minimal ? &*minimal : nullptr;
+  const Result<Bytes> bytes = options.platform(order, work);
+  Result<Record> record = record_from(bytes, trace, options);
   if (!record) return {set_up_failure(scenario, seed, Secrets(scenario).hidden(record.error()))};
-  record->header.digest = trace.digest;
-  for (const supervisor::UnknownCall& call : trace.unknown_calls)
-    record->header.unknown_calls.push_back({Time{} + 1_ms * (call.unix_ms - record->header.began_unix_ms),
-                                            escape::valid_utf8(call.program), call.name,
-                                            std::ranges::count(options.usual_calls, call.name) != 0});
   RealOutcome outcome{judge(experiment, *record), std::move(*record), std::move(trace)};
   outcome.result.wall_time = scenarios::wall_clock() - began;
   if (outcome.result.real) outcome.result.real->minimal_environment = minimal.has_value();

@@ -45,7 +45,9 @@ void Site::fail(const std::string& message, NodeId node) {
 
 void Site::step(Time deadline) {
   const Duration away = world.loop.now() - last_step_;
-  const Time woke = cluster.step(std::min(deadline, std::exchange(next_wake_, Time::never())));
+  const Time wake = std::min(deadline, std::exchange(next_wake_, Time::never()));
+  if (before_sleep) before_sleep(wake);
+  const Time woke = cluster.step(wake);
   for (const std::function<void()>& task : tasks) task();
   if (input_began) longest_stall = std::max({longest_stall, away, now() - woke});
   last_step_ = world.loop.now();

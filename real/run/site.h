@@ -51,7 +51,8 @@ struct Site {
   InputIds ids;                  ///< of the records that were sent so far
   Recorder recorder;
   ProcessCluster cluster;
-  std::vector<std::function<void()>> tasks;  ///< none may block
+  std::vector<std::function<void()>> tasks;     ///< none may block
+  std::function<void(Time wake)> before_sleep;  ///< of each step; may be null
   Silence silence;
   bool input_began = false;
   Duration longest_stall;  ///< the longest time for which the loop was late or busy, since the input began

@@ -12,8 +12,10 @@
 #include "real/run/machines.h"
 #include "real/run/minimal_environment.h"
 #include "real/run/virtual_date.h"
+#include "supervisor/control.h"
 #include "supervisor/supervisor.h"
 #include "wavetank/codec.h"
+#include "wavetank/option.h"
 #include "wavetank/random.h"
 
 /// Replaces the C library's. librdkafka seeds it with the address of a thread, which differs between runs, and draws
@@ -50,6 +52,23 @@ void keep_run_folder(const std::filesystem::path& to) {
   }
 }
 
+/// For testing snapshots with large programs; see CONTRIBUTING.md. The programs must not see the variable.
+Duration take_rewind_period() {
+  constexpr const char* kVariable = "WAVETANK_REWIND";
+  Duration period;
+  if (const std::string text = io::environment_variable(kVariable); !text.empty())
+    if (const Result<void> read = parse_option(text, period); !read)
+      abandon(fmt::format("{}: {}", kVariable, read.error().message));
+  ::unsetenv(kVariable);
+  return period;
+}
+
+Result<Bytes> result_of_harness(const Result<supervisor::Outcome>& outcome) {
+  if (outcome) return take_sandbox_result();
+  return tl::unexpected(Error{ErrorCode::kInvalid, outcome.error().message,
+                              "This is no verdict on the application. Test it without --deterministic."});
+}
+
 Bytes supervise_world(const Sandbox& outer, const WorldOrder& order, const WorldWork& work) {
   Sandbox sandbox = outer;
   sandbox.folder = supervisor::kRunFolder;
@@ -60,6 +79,7 @@ Bytes supervise_world(const Sandbox& outer, const WorldOrder& order, const World
     return run_in_host_world(sandbox, network, order, [&](World world) {
       VirtualMachines machines(dynamic_cast<HostLoop&>(world.loop), network);
       world.machines = &machines;
+      world.branch = supervisor::branch;
       return work(world);
     });
   };
@@ -70,11 +90,20 @@ Bytes supervise_world(const Sandbox& outer, const WorldOrder& order, const World
     if (!day) abandon(day.error().message);
     options.first_day = *day;
   }
+  options.rewind_period = take_rewind_period();
+  options.take_branch = [&](const Result<supervisor::Outcome>& branch) {
+    if (!order.sandbox.folder.empty())
+      keep_run_folder(create_new_folder(outer.folder, "branch").value_or(outer.folder));
+    order.take_branch(result_of_harness(branch), branch ? branch->trace : supervisor::Trace());
+  };
   Result<supervisor::Outcome> outcome = supervisor::supervise([&]() -> int { exit_with_result_of(drive); }, options);
+  if (order.take_branch) {
+    options.take_branch(outcome);
+    return encode(SupervisedReply());
+  }
   if (!order.sandbox.folder.empty()) keep_run_folder(outer.folder);
-  if (!outcome)
-    abandon(outcome.error().message, "This is no verdict on the application. Test it without --deterministic.");
-  const Result<Bytes> value = take_sandbox_result();
+  if (outcome && options.rewind_period > 0_s) fmt::print(stderr, "The run was rewound {} times.\n", outcome->rewinds);
+  const Result<Bytes> value = result_of_harness(outcome);
   if (!value) abandon(value.error().message, value.error().hint);
   return encode(SupervisedReply{std::string(value->text()), std::move(outcome->trace)});
 }

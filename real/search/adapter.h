@@ -28,6 +28,8 @@ class FaultAdapter {
   /// Makes any further run without which the failure of `run` does not count, and enters its outcome.
   virtual void control(const scenarios::Scenario& /*scenario*/, const SearchSettings& /*settings*/,
                        RealOutcome& /*run*/) const {}
+  /// What the scenario's faults change in the start of its run. Two runs can share a start only if this is the same.
+  virtual std::string effect_on_start(const scenarios::Scenario& /*scenario*/) const { return {}; }
   /// A task of a campaign that ends waits early while its argument is true; null if there is none.
   virtual std::function<void(bool)> shortcut(Shortcuts& /*shortcuts*/) const { return nullptr; }
 };

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "real/run/machines.h"
 #include "scenarios/coverage.h"
 #include "scenarios/unconfirmed.h"
 
@@ -39,7 +40,8 @@ void Agenda::resume(const std::vector<scenarios::SearchedFault>& earlier) {
 }
 
 void Agenda::note(TrialOutcome outcome) {
-  for (const uint64_t order : outcome.orders) ++orders_[order];
+  for (const uint64_t order : outcome.orders)
+    if (++orders_[order] == 1) ++new_orders_[outcome.trial];
   outcomes_.at(outcome.trial) = std::move(outcome);
 }
 
@@ -59,6 +61,10 @@ bool Agenda::is_pointless(size_t index) const {
   return missed >= 2;
 }
 
+void Agenda::skip_if_pointless(size_t index) {
+  if (is_pointless(index)) conclude(index, State::kNoEffect, "a restart does not lead to a " + trials_[index].step);
+}
+
 void Agenda::excuse(size_t index, std::string reason) {
   conclude(index, State::kNoEffect, std::move(reason));
   excused_.insert(index);
@@ -75,25 +81,57 @@ std::optional<size_t> Agenda::find_substitute(size_t index) {
   return substitute;
 }
 
-void Agenda::add_combinations(size_t count) {
-  std::vector<size_t> parts;
+/// Two lost brokers would be an outage of the cluster, and a long fault would leave time for few others.
+bool Agenda::can_combine(size_t index) const {
+  const Trial& trial = trials_[index];
+  return outcomes_[index].state == State::kPassed && !trial.fresh && trial.faults.size() <= kMostFaultsOfParent &&
+         !trial.shape.own_brokers && !trial.idle &&
+         outcomes_[index].length <= profile_.absence() + kLongestCombinedFault;
+}
+
+std::optional<size_t> Agenda::draw_parent() {
   std::map<uint64_t, size_t> parents;  // by the sum of the weights up to each
   uint64_t sum = 0;
   for (size_t i = 0; i < trials_.size(); ++i) {
-    // Two lost brokers would be an outage of the cluster, and a long fault would leave time for few others.
-    const Trial& trial = trials_[i];
-    if (outcomes_[i].state != State::kPassed || trial.fresh || trial.faults.size() > kMostFaultsOfParent ||
-        trial.shape.own_brokers || trial.idle || outcomes_[i].length > profile_.absence() + kLongestCombinedFault)
-      continue;
-    if (trial.standard) parts.push_back(i);
+    if (!can_combine(i)) continue;
     for (const uint64_t order : outcomes_[i].orders) sum += kWeightOfNewOrder / orders_.at(order);
     parents.emplace(++sum, i);
   }
+  return parents.empty() ? std::nullopt : std::optional(parents.upper_bound(random_.below(sum))->second);
+}
+
+void Agenda::add_combination(size_t first, size_t second) {
+  trials_.push_back(combined(trials_[first], trials_[second], profile_, random_));
+  outcomes_.emplace_back();
+}
+
+void Agenda::add_combinations(size_t count) {
+  std::vector<size_t> parts;
+  for (size_t i = 0; i < generated_; ++i)
+    if (trials_[i].standard && can_combine(i)) parts.push_back(i);
   for (; count > 0 && !parts.empty(); --count) {
-    const size_t first = parents.upper_bound(random_.below(sum))->second;
-    const size_t second = parts[random_.below(parts.size())];
-    trials_.push_back(combined(trials_[first], trials_[second], profile_, random_));
-    outcomes_.emplace_back();
+    const size_t first = draw_parent().value_or(0);
+    add_combination(first, parts[random_.below(parts.size())]);
+  }
+}
+
+void Agenda::add_branches(size_t parents, size_t each) {
+  std::erase_if(new_orders_, [&](const auto& entry) { return !can_combine(entry.first); });
+  for (; parents > 0; --parents) {
+    const auto newest = std::ranges::max_element(new_orders_, {}, [](const auto& entry) { return entry.second; });
+    const std::optional<size_t> parent =
+        newest != new_orders_.end() ? new_orders_.extract(newest).key() : draw_parent();
+    if (!parent) return;
+    // A fault that needs another cluster or rate than the parent could not share its run.
+    std::vector<size_t> parts;
+    for (size_t i = 0; i < generated_; ++i) {
+      const Trial& first = trials_[*parent];
+      const Trial& part = trials_[i];
+      if (part.standard && can_combine(i) && part.shape.workers <= first.shape.workers && (first.fast || !part.fast) &&
+          (has_disk_faults(first.faults) || !has_disk_faults(part.faults)))
+        parts.push_back(i);
+    }
+    for (size_t i = 0; i < each && !parts.empty(); ++i) add_combination(*parent, parts[random_.below(parts.size())]);
   }
 }
 

@@ -26,12 +26,17 @@ class Agenda {
   void conclude(size_t index, State state, std::string reason, std::vector<scenarios::KnownFailure> known = {});
   /// Whether two restarts have not provoked the step of this trial, and none has.
   bool is_pointless(size_t index) const;
+  /// Concludes that such a trial would have no effect.
+  void skip_if_pointless(size_t index);
   /// Concludes that the application cannot take the trial at all, so that its cell need not be hit.
   void excuse(size_t index, std::string reason);
   /// If no trial of this one's cell has had an effect and none is open, another of that cell becomes standard.
   std::optional<size_t> find_substitute(size_t index);
   /// Trials that have shown rare orders of requests are the most likely to be combined with another.
   void add_combinations(size_t count);
+  /// The same for a search that branches. Each parent gets several further faults, which share its run until they
+  /// start. The trials that were the first to show an order or an error are parents before any other.
+  void add_branches(size_t parents, size_t each);
 
   /// The trials that are no combinations come first, and have indices below this.
   size_t generated_count() const { return generated_; }
@@ -44,6 +49,10 @@ class Agenda {
 
  private:
   std::vector<scenarios::CoverageCell> cells_so_far() const;
+  bool can_combine(size_t index) const;
+  /// Nothing if no trial can be combined.
+  std::optional<size_t> draw_parent();
+  void add_combination(size_t first, size_t second);
 
   Profile profile_;
   std::vector<Trial> trials_;
@@ -53,6 +62,7 @@ class Agenda {
   size_t whole_;
   std::set<size_t> excused_;
   std::map<uint64_t, uint32_t> orders_;  // in how many trials each was seen
+  std::map<size_t, size_t> new_orders_;  // by trial, until it has been a parent
   Random random_;
   std::vector<std::string> failed_earlier_;  // descriptions
 };

@@ -1,20 +1,20 @@
 // Claims are flags in shared memory. Reports are appended to a spool.
 #include "real/search/board.h"
 
-#include <sys/mman.h>
-
 #include <tuple>
+
+#include "real/host/shared_value.h"
 
 namespace wavetank::real {
 
 Result<TrialBoard> TrialBoard::create() {
   Result<Spool> file = Spool::create();
   if (!file) return tl::unexpected(file.error());
-  void* const memory = ::mmap(nullptr, sizeof(Shared), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
-  if (memory == MAP_FAILED) return make_error(ErrorCode::kInputOutput, "cannot allocate shared memory");
+  Result<std::shared_ptr<Shared>> shared = make_shared_value<Shared>();
+  if (!shared) return tl::unexpected(shared.error());
   TrialBoard board;
   board.reports_ = std::move(*file);
-  board.shared_.reset(new (memory) Shared{}, [](Shared* shared) { ::munmap(shared, sizeof(Shared)); });
+  board.shared_ = std::move(*shared);
   return board;
 }
 

@@ -2,17 +2,16 @@
 #include "real/search/campaign.h"
 
 #include <algorithm>
-#include <cstdlib>
 #include <deque>
 #include <functional>
 
 #include "faults/injector.h"
 #include "faults/rolling_deploy.h"
-#include "io/programs.h"
 #include "real/progress/exits.h"
 #include "real/record/secrets.h"
 #include "real/run/finish.h"
-#include "real/run/machines.h"
+#include "real/run/pacer.h"
+#include "real/run/partial_run.h"
 #include "real/search/shortcuts.h"
 #include "real/search/trial_verdict.h"
 
@@ -23,14 +22,8 @@ using State = scenarios::SearchedFault::State;
 
 constexpr Duration kWarmUp = 1500_ms;
 constexpr Duration kBoardPoll = 200_ms;
-constexpr Duration kFastFlow = 500_ms;
-/// Input has its full rate for so long after each change, and otherwise trickles, so that no large backlog builds up.
-constexpr Duration kFullFlow = 3_s;
-constexpr double kTrickle = 0.15;
-constexpr Duration kShortestTail = 500_ms;
 /// The record grows, and with it the time of each verdict.
 constexpr Duration kLongestCampaign = 300_s;
-constexpr Duration kLongestVirtualCampaign = 1200_s;
 constexpr double kLastShareOfInput = 0.8;
 constexpr Duration kLongWait = 20_s;
 constexpr Duration kReplayRepeatsFor = 25_s;
@@ -76,7 +69,7 @@ class Campaign {
       TrialOutcome outcome;
       attempt(trials[std::min(i, trials.size() - 1)], outcome);
       if (can_go_on(outcome)) continue;
-      if (has_lasting_duplicates()) return record_so_far();
+      if (partial_.has_lasting_duplicates()) return partial_.record_so_far();
       finish();
       return deployment_.snapshot();
     }
@@ -94,33 +87,11 @@ class Campaign {
     return (outcome.state == State::kPassed || outcome.state == State::kNoEffect) && restore_nodes();
   }
 
-  Record record_so_far() {
-    Record copy = deployment_.snapshot();
-    experiment_.fit_to_input(copy);
-    return copy;
-  }
-
-  /// What is wrong in the output even if the application has not caught up.
-  std::optional<Finding> damage_so_far() {
-    scenarios::RunResult run;
-    std::ignore = experiment_.judge_output(record_so_far(), false, run);
-    const auto found = std::ranges::find(run.findings, Verdict::kViolated, &Finding::verdict);
-    return found == run.findings.end() ? std::nullopt : std::optional(*found);
-  }
-
-  /// Rows and files can still be corrected, but a record or a call cannot be taken back.
-  bool has_lasting_duplicates() {
-    const auto can_change = [](const Stream& each) {
-      return each.kind == Stream::Kind::kRows || each.kind == Stream::Kind::kFiles;
-    };
-    return std::ranges::none_of(record().streams, can_change) && damage_so_far().value_or(Finding()).doubled > 0;
-  }
-
   /// A known failure needs no confirmation, because it fails nothing.
   void accept_if_known(TrialOutcome& outcome) {
     const ApplicationSpec* const spec = application_of(made_.scenario);
     if (spec == nullptr || spec->known_failures.empty()) return;
-    scenarios::RunResult run = judge(experiment_, record_so_far());
+    scenarios::RunResult run = judge(experiment_, partial_.record_so_far());
     accept_known_failures(made_.scenario, faults_of_trial(trials_[outcome.trial]), run);
     const std::optional<uint32_t> most_exits = context_.subject.scenario.expect.exits;
     if (run.real && !run.real->known.empty() && outcome.exits.size() <= most_exits.value_or(UINT32_MAX))
@@ -131,39 +102,26 @@ class Campaign {
   void report(TrialOutcome outcome) {
     if (outcome.state == State::kFailed) accept_if_known(outcome);
     if (outcome.state != State::kFailed) return context_.board.report(token_, outcome);
-    const bool kept = context_.spool.add(outcome.trial, record_so_far()).has_value();
-    outcome.proven = kept && !shortcuts_.any_taken() && has_lasting_duplicates();
+    const bool kept = context_.spool.add(outcome.trial, partial_.record_so_far()).has_value();
+    outcome.proven = kept && !shortcuts_.any_taken() && partial_.has_lasting_duplicates();
     context_.board.report(token_, outcome);
     if (outcome.proven || shortcuts_.any_taken()) return;
     const DataVerdict found = finish();
     const std::optional<Obstacle> obstacle = final_obstacle(record(), site_.activity());
     const bool still_stuck = outcome.stuck && obstacle && !obstacle->is_outage() && !obstacle->only_commits;
-    outcome.proven = (obstacle ? still_stuck || damage_so_far().has_value() : !found.violation.empty()) &&
+    outcome.proven = (obstacle ? still_stuck || partial_.damage_so_far().has_value() : !found.violation.empty()) &&
                      context_.spool.add(outcome.trial, deployment_.snapshot()).has_value();
     if (outcome.proven) context_.board.report(token_, outcome);
   }
 
-  /// Ends as an ordinary run does, because a missing result may only wait for more input or more time.
   DataVerdict finish() {
     real_waiting_ = true;
-    input_.set_speed(1);
-    site_.pause(kFullFlow);
-    while (!made_.endless && !input_.is_exhausted()) site_.pause(kBoardPoll);
-    input_.set_speed(0);
-    record().ending.input_ended = site_.now();
-    return await_finish(deployment_, {.healed = site_.now(),
-                                      .input_stopped = site_.now(),
-                                      .converge_within = patience(),
-                                      .kafka_within = patience(),
-                                      .missing_within = site_.setup.failure_timeout + backoff()});
+    return partial_.finish(backoff());
   }
 
   /// A result that comes after a trial's verdict shows in the next one. The last trial has none after it.
   void judge_late_results(TrialOutcome& last) {
-    site_.pause(site_.setup.settle + profile_.commit_period());
-    if (site_.silence.last_result() == judged_result_) return;
-    deployment_.read_back();
-    last.reason = deployment_.judge(true).violation;
+    last.reason = partial_.await_late_results();
     last.state = State::kFailed;
     if (!last.reason.empty()) report(last);
   }
@@ -187,7 +145,7 @@ class Campaign {
   /// On overloaded cores, a trial that mostly waits goes first. Without one, the campaign waits itself.
   std::optional<size_t> claim_next(ClusterShape shape) {
     const TrialBoard& board = context_.board;
-    const Time end = Time{} + (context_.options.deterministic ? kLongestVirtualCampaign : kLongestCampaign);
+    const Time end = Time{} + kLongestCampaign;
     for (; site_.now() <= end && input_.progress() <= kLastShareOfInput; site_.pause(kBoardPoll)) {
       std::vector<size_t> open;
       for (size_t i = 0; i < trials_.size(); ++i)
@@ -202,97 +160,25 @@ class Campaign {
     return std::nullopt;
   }
 
-  /// Of a fault, a process or a group.
-  Time last_change(Time began) const {
-    Time last = std::max(began, site_.activity().last_change());
-    for (const faults::LedgerEntry& fault : injector_->ledger())
-      last = std::max({last, fault.started ? fault.start : last, fault.ended ? fault.end : last});
-    return last;
-  }
-
-  /// Takes one step, with the input at the rate that the trial needs now.
-  void flow(const Trial& trial, Time began, Time deadline) {
-    const faults::LedgerEntry& first = injector_->ledger().front();
-    const Time fast_until = first.started ? first.start + kFastFlow : Time::never();
-    const Time full_until = first.started ? last_change(began) + kFullFlow : Time::never();
-    const auto [factor, until] = trial.fast && site_.now() < fast_until
-                                     ? std::pair(profile_.high_rate() / profile_.usual_rate(), fast_until)
-                                 : site_.now() < full_until ? std::pair(1.0, full_until)
-                                                            : std::pair(kTrickle, Time::never());
-    input_.set_speed(is_idle_ ? 0 : made_.speed * factor);
-    site_.step(std::min(deadline, until));
-  }
-
-  bool are_workers_back(Time since) const {
-    return !absent_worker(site_.activity(), {}, {since, site_.now()}).has_value();
-  }
-
-  /// Whether a fault that has not started will do so by the clock.
-  bool is_scheduled(const faults::Trigger& trigger) const {
-    const auto cause = std::ranges::find(injector_->ledger(), trigger.fault, &faults::LedgerEntry::id);
-    return trigger.kind == faults::Trigger::Kind::kTime || (cause != injector_->ledger().end() && cause->started);
-  }
-
-  /// Until each fault has ended, or waits for a step that the steady application does not take.
-  void inject(const Trial& trial, Time began) {
-    for (Time deadline;; flow(trial, began, deadline)) {
-      bool active = false;
-      bool waiting = false;
-      for (size_t i = 0; i < injector_->ledger().size(); ++i) {
-        const faults::LedgerEntry& fault = injector_->ledger()[i];
-        active |= fault.started && !fault.ended && !injector_->plan().faults[i].permanent;
-        waiting |= !fault.started;
-        active |= !fault.started && is_scheduled(injector_->plan().faults[i].trigger);
-      }
-      const Time changed = last_change(began);
-      deadline = active ? Time::never() : changed + (are_workers_back(changed) ? trial.patience : patience());
-      if ((!active && !waiting) || site_.now() >= deadline) return;
-    }
-  }
-
-  /// Until the workers are back, and then until each partition has had new input.
-  void recover(const Trial& trial, Time began, Time healed) {
-    const auto takes_requests = [&] {
-      return site_.setup.requests.empty() || input_.is_exhausted() ||
-             (input_.requests().idle() && record().last_failed_request() == nullptr);
-    };
-    // A worker may need input to show that it is back.
-    const Time idle_until = healed + profile_.startup + kFullFlow;
-    while (is_idle_ && !are_workers_back(healed) && site_.now() < idle_until) flow(trial, began, idle_until);
-    is_idle_ = false;
-    while (!(are_workers_back(healed) && takes_requests()) && site_.now() < healed + patience())
-      flow(trial, began, healed + patience());
-    const Time back = site_.now();
-    std::set<TopicPartition> unfed;
-    for (const InputEntry& each : record().input)
-      if (each.offset >= 0 && each.sent >= Time{}) unfed.insert({each.topic, each.partition});
-    input_.set_speed(made_.speed);
-    const auto end = [&] { return back + (unfed.empty() ? kShortestTail : kFullFlow); };
-    for (size_t fed = record().input.size(); site_.now() < end();) {
-      site_.step(end());
-      for (; fed < record().input.size() && record().input[fed].acknowledged != Time::never(); ++fed)
-        unfed.erase({record().input[fed].topic, record().input[fed].partition});
-    }
-    while (!takes_requests() && site_.now() < healed + patience()) flow(trial, began, healed + patience());
-  }
-
   void attempt(const Trial& trial, TrialOutcome& outcome) {
     const Time began = site_.now();
     site_.annotate(kNoNode, "next: " + trial.description);
     shortcuts_.take_saved();
     real_waiting_ = trial.real_waiting || replaying_;
-    is_idle_ = trial.idle;
     const Random random = Random(token_).child(outcome.trial);
     const faults::FaultPlan plan =
         faults::expand({shifted(trial.faults, began - Time{})}, site_.setup.roster, 0_s, random);
     first_entry_ = record().faults.ledger.size();
     injector_ = &injectors_.emplace_back(site_.cluster, plan, random, &site_.recorder.history(), site_.setup.roster);
     injector_->arm();
-    inject(trial, began);
+    const double first_speed = made_.speed * (trial.fast ? profile_.high_rate() / profile_.usual_rate() : 1);
+    Pacer pacer(deployment_, *injector_, {made_.speed, first_speed, trial.idle, patience()});
+    while (const std::optional<Time> end = pacer.end_of_injection(plan, injector_->ledger(), trial.patience))
+      pacer.flow(*end);
     injector_->heal();
     site_.cluster.forget(injector_);
     const Time healed = site_.now();
-    recover(trial, began, healed);
+    pacer.recover(healed, profile_.startup + kFullFlow);
     outcome.length = std::min(site_.now() - began, healed - began + profile_.absence()) + shortcuts_.take_saved();
     const bool ran_dry = input_.is_exhausted();
     settle(healed, outcome);
@@ -330,22 +216,9 @@ class Campaign {
 
   /// Stops the input, waits until the application has finished, and enters the verdict.
   void settle(Time healed, TrialOutcome& outcome) {
-    input_.set_speed(0);
-    record().ending.input_ended = site_.now();
-    const FinishTerms terms{.healed = healed,
-                            .input_stopped = site_.now(),
-                            .converge_within = patience(),
-                            .kafka_within = patience() * 3,  // a broker can take long to start on a busy machine
-                            .missing_within = backoff(),     // finish() and a confirmation wait longer
-                            .interim = true,
-                            .commit_period = profile_.commit_period()};
-    const DataVerdict found = await_finish(deployment_, terms);
-    judged_result_ = site_.silence.last_result();
-    const std::optional<Obstacle> obstacle = final_obstacle(record(), site_.activity());
-    const std::optional<Finding> damage =
-        obstacle && record().ending.survey.input_complete ? damage_so_far() : std::nullopt;
-    outcome.stuck = obstacle && !damage;
-    verdict_in_campaign(found, obstacle, damage).enter_into(outcome);
+    const InterimVerdict verdict = partial_.settle(healed, backoff());
+    outcome.stuck = verdict.obstacle && !verdict.damage;
+    verdict_in_campaign(verdict.data, verdict.obstacle, verdict.damage).enter_into(outcome);
   }
 
   /// Brings back a broker that a trial has left down. False if its replicas do not catch up.
@@ -370,21 +243,13 @@ class Campaign {
   Deployment deployment_;
   Site& site_ = deployment_.site();
   InputFeeder& input_ = deployment_.input();
+  PartialRun partial_{deployment_, experiment_, profile_.commit_period()};
   Shortcuts shortcuts_{site_, profile_};
   std::deque<faults::Injector> injectors_;  // an earlier one's rules may still be named by frames in the relay
   faults::Injector* injector_ = nullptr;    // of the latest trial
   size_t first_entry_ = 0;                  // of its faults in the record's ledger
   bool real_waiting_ = false;
-  bool is_idle_ = false;  // no input flows
-  Time judged_result_;    // the latest result that a verdict has covered
 };
-
-/// A campaign restarts the application often, and a JVM spends much of its start on optimising and verifying its code.
-/// The user's own options come later, and so take precedence.
-void start_jvms_quickly() {
-  const std::string options = "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote ";
-  ::setenv("JAVA_TOOL_OPTIONS", (options + io::environment_variable("JAVA_TOOL_OPTIONS")).c_str(), 1);
-}
 
 Result<Bytes> in_campaign(const SearchContext& context, ClusterShape shape, uint64_t seed,
                           const std::function<Bytes(Campaign&)>& work) {
@@ -396,13 +261,9 @@ Result<Bytes> in_campaign(const SearchContext& context, ClusterShape shape, uint
   const Result<std::string> folder =
       options.keep.empty() ? std::string() : create_new_folder(options.keep, made.scenario.name + "-search");
   if (!folder) return tl::unexpected(folder.error());
-  const SandboxOptions sandbox{*folder, options.isolated, options.stop};
-  const WorldOrder order{.sandbox = sandbox,
-                         .roster = setup.roster,
-                         .kafka = options.kafka,
-                         .seed = seed,
-                         .plain_broker = setup.kafka.combined && !shape.own_brokers ? setup.kafka.properties : "",
-                         .disk_faults = std::ranges::any_of(context.agenda.trials(), has_disk_faults, &Trial::faults)};
+  WorldOrder order = world_order(*experiment, setup, seed, options);
+  order.sandbox.folder = *folder;
+  if (shape.own_brokers) order.plain_broker.clear();
   const Result<Bytes> done = options.platform(order, [&](const World& world) {
     Campaign campaign(context, made, *experiment, world);
     return work(campaign);

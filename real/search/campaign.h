@@ -1,4 +1,4 @@
-// A campaign: one run that takes many trials, and lets the application settle and judges it after each.
+// A campaign: one run in wall time that takes many trials, and lets the application settle and judges it after each.
 #pragma once
 
 #include <span>

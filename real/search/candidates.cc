@@ -17,11 +17,6 @@ namespace {
 constexpr uint32_t kMostRunsOfCandidate = 7;
 constexpr Duration kLongestAttempt = 3600_s;
 
-/// A long outage has a minimal plan, so further runs would only take time, as would any that are costly.
-bool is_worth_repeating(const SearchSubject& subject, const Trial& trial) {
-  return trial.outage == 0_s && !subject.costly;
-}
-
 }  // namespace
 
 void Candidates::add(size_t trial) {
@@ -30,8 +25,7 @@ void Candidates::add(size_t trial) {
   if (!context_.agenda.outcome(trial).proven || entry->is_confirmed() || has_enough()) return;
   take_witness(*entry, trial);
   if (entry->witness) announce(context_.agenda.trials()[trial]);
-  const bool settled = entry->witness ? !is_worth_repeating(context_.subject, context_.agenda.trials()[trial])
-                                      : entry->known.has_value();
+  const bool settled = entry->witness ? context_.subject.costly : entry->known.has_value();
   if (!settled) return;
   end(*entry);
   entries_.erase(entry);
@@ -160,7 +154,7 @@ void Candidates::announce(const Trial& trial) {
   ++confirmed_;
   if (!context_.result.summary.found_after) context_.result.summary.found_after = context_.elapsed();
   context_.tell(fmt::format("Confirmed: {}.{}", trial.description,
-                            is_worth_repeating(context_.subject, trial) ? " Shrinking and repeating the plan." : ""));
+                            context_.subject.costly ? "" : " Shrinking and repeating the plan."));
 }
 
 void Candidates::end(Entry& entry) {

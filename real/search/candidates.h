@@ -1,4 +1,4 @@
-// Candidates: the trials that have failed in a search, and the runs that confirm and shrink them.
+// Candidates: the trials that have failed in a search in wall time, and the runs that confirm and shrink them.
 #pragma once
 
 #include <list>

@@ -18,7 +18,8 @@ constexpr int64_t kMostTriesInRun = 4;
 constexpr Duration kLongestRepeatedPlan = 40_s;
 constexpr Duration kShortestShrunkFault = 20_s;
 
-/// Without one fault that no other waits for, and then with a quarter of the time for a long fault of messages.
+}  // namespace
+
 std::vector<Trial> smaller_trials(const Trial& trial) {
   std::vector<Trial> smaller;
   const std::vector<faults::Fault>& faults = trial.faults;
@@ -37,8 +38,6 @@ std::vector<Trial> smaller_trials(const Trial& trial) {
     if (!each.description.starts_with("shrunk from")) each.description.insert(0, "shrunk from this plan: ");
   return smaller;
 }
-
-}  // namespace
 
 bool has_failed(const scenarios::RunResult& run) {
   const bool known = run.real && !run.real->known.empty();

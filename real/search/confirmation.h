@@ -1,5 +1,5 @@
-// Confirmation: repeats a candidate in runs of its own and with real waiting, and shrinks its plan. It starts nothing
-// itself.
+// Confirmation: repeats a candidate of wall time in runs of its own and with real waiting, and shrinks its plan. It
+// starts nothing itself.
 #pragma once
 
 #include <deque>
@@ -15,6 +15,9 @@ namespace wavetank::real {
 bool has_failed(const scenarios::RunResult& run);
 /// By the same checks, and with the same cause.
 bool fails_alike(const scenarios::RunResult& one, const scenarios::RunResult& other);
+
+/// Without one fault that no other waits for, and then with a quarter of the time for a long fault of messages.
+std::vector<Trial> smaller_trials(const Trial& trial);
 
 class Confirmation {
  public:

@@ -1,7 +1,7 @@
 // What the parts of one search share. The process of a run has a copy, as of its start.
 #pragma once
 
-#include <fmt/format.h>
+#include <string>
 
 #include "real/record/spool.h"
 #include "real/search/agenda.h"
@@ -19,12 +19,29 @@ struct SearchContext {
   TrialBoard board;
   Agenda agenda;
   SearchResult result = {};
+  uint32_t refusals = 0;  ///< of snapshots
 
   Duration elapsed() const { return scenarios::wall_clock() - settings.began; }
+  bool is_interrupted() const { return options.stop != nullptr && *options.stop != 0; }
   /// A line of progress, with the time.
-  void tell(const std::string& text) const {
-    settings.tell(fmt::format("{:3}:{:02}  {}", elapsed() / 60_s, elapsed() / 1_s % 60, text));
-  }
+  void tell(const std::string& text) const;
+  /// "12 of 25 quick faults tried".
+  std::string progress_text(size_t standard, size_t further) const;
+  /// A clause on a standard set that will be complete at `whole`, which counts like elapsed().
+  std::string estimate_text(Duration whole) const;
+
+  /// Takes over what earlier searches have settled, and says so.
+  void resume();
+  /// Makes the runs without which a failure of the trial does not count.
+  void add_controls(const scenarios::Scenario& scenario, const Trial& trial, RealOutcome& run) const;
+
+  /// Whether the search has added a worker. An application may be meant to run only once, as with a fixed
+  /// transactional id, so it need not work in such a cluster.
+  bool has_extra_worker(ClusterShape shape) const;
+  /// The application does not work in this cluster, even without a fault.
+  void note_broken_shape(ClusterShape shape, const std::string& trouble);
+  /// For a trial that needs such a cluster.
+  void conclude_broken_shape(size_t trial, const std::string& trouble);
 };
 
 }  // namespace wavetank::real

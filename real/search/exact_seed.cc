@@ -42,7 +42,7 @@ bool is_same_failure(const scenarios::RunResult& run, const scenarios::RunResult
 std::string try_seeds(FoundFailure& failure, const Experiment& experiment, const SearchSettings& settings, Time end) {
   RealOptions options = settings.options;
   options.deterministic = true;
-  if (!settings.options.deterministic) options.kafka.prepared = prepare_for_virtual_time(options);
+  options.kafka.prepared = prepare_for_virtual_time(options);
   scenarios::ProcessPool pool({settings.jobs != 0 ? std::min(settings.jobs, settings.cores) : settings.cores, 3600_s});
   uint64_t seed = 0;
   while (scenarios::wall_clock() < end && (options.stop == nullptr || *options.stop == 0)) {
@@ -107,10 +107,7 @@ void give_exact_seed(FoundFailure& failure, const SearchSettings& settings) {
   if (adopt_minimal_run(*experiment, options, failure.run, failure.record)) return;
   if (failure.run.real && failure.run.real->deterministic)
     return check_exactness(*experiment, options, {}, failure.run, failure.record);
-  if (options.deterministic)
-    failure.run.caveats.emplace_back(
-        "This run with several faults was in virtual time. It was not replayed, so it is not exact, and its times are "
-        "too short.");
+  if (options.deterministic) return;
   const Duration time = std::min(kLongestSeedSearch, settings.deadline - scenarios::wall_clock());
   if (time < kShortestSeedSearch || !options.isolated || is_stand_in(*experiment, options) || !check_virtual_time())
     return;

@@ -34,6 +34,9 @@ std::vector<std::string> limits_of(const SearchSubject& subject, const RealOptio
   }
   if (subject.keeps_rate && !subject.costly)
     limits.emplace_back("The input kept its rate, so it may have ended before a fault had its effect.");
+  else if (!subject.divisible && !subject.costly && options.deterministic)
+    limits.emplace_back(
+        "Each fault needed the whole input. If each result has the id of its input, a fault needs only a few records.");
   else if (!subject.divisible && !subject.costly)
     limits.emplace_back(
         "Each fault needed a run of its own. If each result has the id of its input, one run takes many faults.");

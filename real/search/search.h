@@ -36,7 +36,8 @@ struct FoundFailure {
   scenarios::Scenario scenario;
   scenarios::RunResult run;  ///< the first of it that failed
   std::optional<Record> record = {};
-  Trial trial = {};  ///< as the search had it, before any shrinking
+  Trial trial = {};             ///< as the search had it, before any shrinking
+  std::string narrowness = {};  ///< sentences on the faults and moments that it needs
 };
 
 struct SearchResult {

@@ -44,6 +44,20 @@ TrialVerdict verdict_of_run(const scenarios::Scenario& scenario, const scenarios
   return {kPassed, allowed_duplicates_text(run)};
 }
 
+std::optional<MissedMoment> judge_single_run(const scenarios::Scenario& scenario, const Trial& trial, RealOutcome& run,
+                                             TrialOutcome& outcome) {
+  using enum scenarios::SearchedFault::State;
+  accept_known_failures(scenario, faults_of_trial(trial), run.result);
+  verdict_of_run(scenario, run.result).enter_into(outcome);
+  outcome.exits = run.result.real.value_or(scenarios::RealRun()).exits;
+  if (trial.missed_moment == nullptr || !run.record || (outcome.state != kPassed && outcome.state != kNoEffect))
+    return std::nullopt;
+  std::optional<MissedMoment> missed = trial.missed_moment(*run.record);
+  if (missed) outcome.state = missed->state;
+  if (missed && missed->state != kPassed) outcome.reason = missed->reason;
+  return missed;
+}
+
 TrialVerdict verdict_in_campaign(const DataVerdict& data, const std::optional<Obstacle>& obstacle,
                                  const std::optional<Finding>& damage) {
   using enum scenarios::SearchedFault::State;

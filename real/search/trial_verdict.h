@@ -5,6 +5,7 @@
 
 #include "real/application/known_failures.h"
 #include "real/judge/judge.h"
+#include "real/run/real_run.h"
 #include "real/search/trial.h"
 
 namespace wavetank::real {
@@ -21,6 +22,12 @@ NamedFaults faults_of_trial(const Trial& trial);
 
 /// Of a run that had only this trial, after accept_known_failures().
 TrialVerdict verdict_of_run(const scenarios::Scenario& scenario, const scenarios::RunResult& run);
+/// A trial that races with an engine is tried with at most so many seeds.
+inline constexpr uint32_t kTriesOfMoment = 3;
+/// Accepts the known failures of a run that had only this trial and has a record, and enters its verdict. Returns the
+/// moment that the trial has missed, if that has decided the verdict.
+std::optional<MissedMoment> judge_single_run(const scenarios::Scenario& scenario, const Trial& trial, RealOutcome& run,
+                                             TrialOutcome& outcome);
 /// Of a trial in a campaign, after which the application has settled or met `obstacle`. `damage` is what was wrong in
 /// the output of an application that has not caught up.
 TrialVerdict verdict_in_campaign(const DataVerdict& data, const std::optional<Obstacle>& obstacle,

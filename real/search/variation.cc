@@ -23,6 +23,9 @@ constexpr double kSparingRate = 8;
 /// Likewise, of a generated input in a run with a long outage.
 constexpr double kOutageRate = 1;
 constexpr double kRecordsAfterOutage = 20;
+/// For how long at its full rate a sample must last in a branch, after the faults have begun.
+constexpr Duration kPacedInput = 30_s;
+constexpr Duration kShortestBranchInput = 16_s;
 
 const Variations& variations_of(const scenarios::Scenario& scenario) {
   return application_of(scenario) != nullptr ? application_variations() : job_variations();
@@ -51,6 +54,21 @@ Duration input_after_outage(const SearchSubject& subject, const Trial& trial) {
          subject.profile.absence() + (trial.faults.front().kind == "partition" ? kLongestRetransmission : 0_s);
 }
 
+void add_trial(const Trial& trial, Duration start, scenarios::Scenario& scenario) {
+  for (const std::string& property : trial.broker_properties)
+    application_of(scenario)->kafka.properties.push_back(property);
+  scenario.faults.faults = shifted(trial.faults, start);
+  scenario.name = scenarios::as_scenario_name(fmt::format("{} {}", scenario.name, trial.faults.back().kind));
+  scenario.summary = trial.description + ".";
+  scenario.summary.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(scenario.summary.front())));
+}
+
+/// With few digits, so that a reproducer is readable.
+Decimal rounded_speed(double speed) {
+  constexpr double kDigits = 10'000;
+  return parse_decimal(fmt::format("{:.4f}", std::max(speed, 1 / kDigits))).value_or(1);
+}
+
 }  // namespace
 
 SearchSubject completed(SearchSubject subject) {
@@ -69,6 +87,8 @@ scenarios::Scenario without_faults_and_limits(scenarios::Scenario scenario) {
                                        .exits = scenario.expect.exits};
   variations_of(scenario).remove_limits(scenario);
   scenario.faults = {};
+  // The reproducer of a job has an input without an end, which remove_limits() has shortened.
+  pace_of(scenario) = {};
   scenario.expect = expect;
   return scenario;
 }
@@ -86,6 +106,39 @@ CampaignScenario campaign_scenario(const SearchSubject& subject, ClusterShape sh
   return made;
 }
 
+Duration start_of_faults(const SearchSubject& subject, const Trial& trial) {
+  return trial.fresh ? 0_s : 1_s * (std::min(subject.profile.first_commit, 60_s) / 1_s + 2);
+}
+
+bool is_paced(const SearchSubject& subject, const Trial& trial) {
+  return subject.divisible && !subject.backlog && !trial.alone;
+}
+
+scenarios::Scenario branch_scenario(const SearchSubject& subject, const Trial& trial) {
+  const Profile& profile = subject.profile;
+  if (!is_paced(subject, trial)) {
+    // An input that is spread over another length is another run from its first record on, so there are few lengths.
+    const Duration needed = planned_length(trial, profile);
+    Duration length = kShortestBranchInput;
+    while (length < needed) length = length * 2;
+    return scenario_with(subject, trial, trial.outage > 0_s ? needed : length);
+  }
+  CampaignScenario made = campaign_scenario(subject, trial.shape);
+  made.scenario.expect.exits = subject.scenario.expect.exits;
+  const Duration lasts = start_of_faults(subject, {}) + kPacedInput;
+  const double speed =
+      std::min(made.speed, static_cast<double>(made.scenario.system->duration().ns) / static_cast<double>(lasts.ns));
+  pace_of(made.scenario) = {
+      .speed = rounded_speed(speed),
+      .first_speed = trial.fast ? rounded_speed(speed * profile.high_rate() / profile.usual_rate()) : 0,
+      .idle = trial.idle,
+      .from = start_of_faults(subject, trial),
+      .patience = trial.patience,
+      .commit_period = 1_ms * (profile.commit_period() / 1_ms)};
+  add_trial(trial, start_of_faults(subject, trial), made.scenario);
+  return made.scenario;
+}
+
 scenarios::Scenario scenario_with(const SearchSubject& subject, const Trial& trial, Duration length) {
   scenarios::Scenario scenario = with_shape(subject, trial.shape);
   const Profile& profile = subject.profile;
@@ -96,7 +149,7 @@ scenarios::Scenario scenario_with(const SearchSubject& subject, const Trial& tri
   if (trial.outage > 0_s) length += input_after_outage(subject, trial);
   // A back-off that doubles can wait as long again as the outage has lasted.
   scenario.expect.converge_within += trial.outage;
-  Duration start = trial.fresh ? 0_s : 1_s * (std::min(profile.first_commit, 60_s) / 1_s + 2);
+  Duration start = start_of_faults(subject, trial);
   Duration last_start;
   for (const faults::Fault& fault : trial.faults) last_start = std::max(last_start, fault.trigger.since);
   const Duration rest = 1_s * ((trial.fast ? std::min(length, last_start + kLongestFastInput) : length) / 1_s + 3);
@@ -110,15 +163,10 @@ scenarios::Scenario scenario_with(const SearchSubject& subject, const Trial& tri
     }
     start = input == Variations::Input::kBacklog ? 0_s : std::min(start, 100_ms * (whole / 400_ms));
   }
-  for (const std::string& property : trial.broker_properties)
-    application_of(scenario)->kafka.properties.push_back(property);
-  scenario.faults.faults = shifted(trial.faults, start);
+  add_trial(trial, start, scenario);
   // A backlog may be worked off before a trial's lead has passed.
   if (input == Variations::Input::kBacklog)
     for (faults::Fault& fault : scenario.faults.faults) fault.trigger.since = 0_s;
-  scenario.name = scenarios::as_scenario_name(fmt::format("{} {}", scenario.name, trial.faults.back().kind));
-  scenario.summary = trial.description + ".";
-  scenario.summary.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(scenario.summary.front())));
   return scenario;
 }
 

@@ -3,6 +3,7 @@
 
 #include <optional>
 
+#include "real/run/real_keys.h"
 #include "real/search/timeouts.h"
 #include "real/search/trial.h"
 #include "scenarios/scenario.h"
@@ -40,6 +41,13 @@ struct CampaignScenario {
   bool endless = false;  ///< the input is generated
 };
 CampaignScenario campaign_scenario(const SearchSubject& subject, ClusterShape shape);
+
+/// When the trial begins in a run of its own, unless the input is too short for that.
+Duration start_of_faults(const SearchSubject& subject, const Trial& trial);
+/// Whether the input of its branch_scenario() follows its faults.
+bool is_paced(const SearchSubject& subject, const Trial& trial);
+/// An ordinary scenario with the trial's faults, whose beginning is the same for as many trials as possible.
+scenarios::Scenario branch_scenario(const SearchSubject& subject, const Trial& trial);
 
 /// An ordinary scenario with the trial's faults after a first commit, whose input lasts for `length` more.
 scenarios::Scenario scenario_with(const SearchSubject& subject, const Trial& trial, Duration length);

@@ -131,6 +131,8 @@ struct ApplicationSpec {
   std::optional<Duration> output_gap;
   faults::LatencyLimits latency;
   std::string date = {};  ///< the first day of virtual time; "": the default
+  std::string time = "auto";
+  pipeline::PaceSpec pace = {};
 
   std::vector<ProgramSpec> all_programs() const {
     return programs.empty() && !flink.given() ? std::vector{workers} : programs;

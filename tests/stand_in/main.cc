@@ -1,6 +1,12 @@
 // The program `wavetank`, whose real runs take place in memory and in virtual time. It starts no command.
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <cstdlib>
+
 #include "program/commands.h"
 #include "program/real_runs.h"
+#include "supervisor/supervisor.h"
 #include "tests/stand_in/programs.h"
 
 namespace wavetank::real::stand_in {
@@ -12,8 +18,24 @@ Result<Bytes> in_memory(const WorldOrder& order, const WorldWork& work) {
   MemoryNetwork network(loop);
   Kafka kafka(loop);
   Programs programs(network, kafka);
+  bool is_branch = false;
+  // The whole world is in this process, so fork() is its snapshot.
+  const auto branch = [&](size_t count) {
+    if (std::getenv("STAND_IN_REFUSES") != nullptr) abandon(std::string(supervisor::kNoSnapshot) + "the test says so");
+    size_t number = 0;
+    for (; number + 1 < count && ::fork() != 0; ++number) ::wait(nullptr);
+    is_branch |= number + 1 < count;
+    return number;
+  };
   const auto inside = [&](const Sandbox& sandbox) {
-    return work({Sandbox{sandbox.folder}, loop, network, network, programs, *access_to(kafka, order.kafka)});
+    const auto run = [&] {
+      return work(
+          {Sandbox{sandbox.folder}, loop, network, network, programs, *access_to(kafka, order.kafka), nullptr, branch});
+    };
+    if (!order.take_branch) return run();
+    order.take_branch(unless_abandoned(run), {});
+    if (is_branch) ::_exit(0);
+    return Bytes();
   };
   return in_sandbox(inside, {order.sandbox.folder, false, order.sandbox.stop});
 }

@@ -7,6 +7,7 @@
 
 #include "real/judge/judge.h"
 #include "real/search/control_runs.h"
+#include "scenarios/text/fault_text.h"
 
 namespace wavetank::real {
 namespace {
@@ -58,6 +59,14 @@ class FlinkFaultAdapter final : public FaultAdapter {
     // Any fault restarts the job from a checkpoint, so Flink's own moments find most.
     for (Trial& trial : table.trials()) trial.rank = std::max(trial.rank, kLikely);
     add_flink_moments(subject, table);
+  }
+
+  /// The TaskManagers start with the slots for each `rescale`.
+  std::string effect_on_start(const scenarios::Scenario& scenario) const override {
+    std::string text;
+    for (const faults::Fault& fault : scenario.faults.faults)
+      if (fault.kind == "rescale") text += scenarios::fault_text({.kind = fault.kind, .arguments = fault.arguments});
+    return text;
   }
 
   /// The fault-free runs of a job have no burst, so nothing else shows whether its results depend on processing time.

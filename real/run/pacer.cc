@@ -1,0 +1,109 @@
+// A campaign and a scenario with `pace` share these rules.
+#include "real/run/pacer.h"
+
+#include <algorithm>
+#include <cstdlib>
+#include <set>
+
+#include "io/programs.h"
+
+namespace wavetank::real {
+namespace {
+
+constexpr Duration kFastFlow = 500_ms;
+constexpr Duration kShortestTail = 500_ms;
+
+/// Whether a fault that has not started will do so by the clock.
+bool is_scheduled(const faults::Trigger& trigger, const std::vector<faults::LedgerEntry>& ledger) {
+  const auto cause = std::ranges::find(ledger, trigger.fault, &faults::LedgerEntry::id);
+  return trigger.kind == faults::Trigger::Kind::kTime || (cause != ledger.end() && cause->started);
+}
+
+}  // namespace
+
+void start_jvms_quickly() {
+  const std::string options = "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote ";
+  ::setenv("JAVA_TOOL_OPTIONS", (options + io::environment_variable("JAVA_TOOL_OPTIONS")).c_str(), 1);
+}
+
+Pacer::Pacer(Deployment& deployment, const faults::Injector& injector, Settings settings)
+    : site_(deployment.site()),
+      input_(deployment.input()),
+      injector_(injector),
+      settings_(settings),
+      began_(site_.now()) {}
+
+/// Of a fault, a process or a group.
+Time Pacer::last_change() const {
+  Time last = std::max(began_, site_.activity().last_change());
+  for (const faults::LedgerEntry& fault : injector_.ledger())
+    last = std::max({last, fault.started ? fault.start : last, fault.ended ? fault.end : last});
+  return last;
+}
+
+bool Pacer::are_workers_back(Time since) const {
+  return !absent_worker(site_.activity(), {}, {since, site_.now()}).has_value();
+}
+
+bool Pacer::takes_requests() const {
+  return site_.setup.requests.empty() || input_.is_exhausted() ||
+         (input_.requests().idle() && site_.recorder.record().last_failed_request() == nullptr);
+}
+
+std::optional<Time> Pacer::end_of_injection(const faults::FaultPlan& plan,
+                                            const std::vector<faults::LedgerEntry>& ledger, Duration patience) const {
+  Time changed = Time::never();
+  for (size_t i = 0; i < ledger.size(); ++i) {
+    const faults::Fault& fault = plan.faults[i];
+    if (ledger[i].started ? !ledger[i].ended && !fault.permanent : is_scheduled(fault.trigger, ledger))
+      return Time::never();
+    if (!ledger[i].started) changed = last_change();
+  }
+  if (changed == Time::never()) return std::nullopt;
+  const Time end = changed + (are_workers_back(changed) ? patience : settings_.converge_within);
+  return site_.now() < end ? std::optional(end) : std::nullopt;
+}
+
+void Pacer::flow(Time deadline) {
+  const std::vector<faults::LedgerEntry>& ledger = injector_.ledger();
+  const bool has_started = !ledger.empty() && ledger.front().started;
+  const Time first_until = has_started ? ledger.front().start + kFastFlow : Time::never();
+  const Time full_until = has_started ? last_change() + kFullFlow : Time::never();
+  double speed = settings_.speed * kTrickle;
+  if (settings_.first_speed != settings_.speed && site_.now() < first_until) {
+    speed = settings_.first_speed;
+    deadline = std::min(deadline, first_until);
+  } else if (site_.now() < full_until) {
+    speed = settings_.speed;
+    deadline = std::min(deadline, full_until);
+  }
+  input_.set_speed(settings_.idle ? 0 : speed);
+  site_.step(deadline);
+}
+
+void Pacer::feed_each_partition() {
+  const std::vector<InputEntry>& input = site_.recorder.record().input;
+  const Time began = site_.now();
+  std::set<TopicPartition> unfed;
+  for (const InputEntry& each : input)
+    if (each.offset >= 0 && each.sent >= Time{}) unfed.insert({each.topic, each.partition});
+  input_.set_speed(settings_.speed);
+  const auto end = [&] { return began + (unfed.empty() ? kShortestTail : kFullFlow); };
+  for (size_t fed = input.size(); site_.now() < end();) {
+    site_.step(end());
+    for (; fed < input.size() && input[fed].acknowledged != Time::never(); ++fed)
+      unfed.erase({input[fed].topic, input[fed].partition});
+  }
+}
+
+void Pacer::recover(Time healed, Duration longest_idle) {
+  const Time idle_until = healed + longest_idle;
+  while (settings_.idle && !are_workers_back(healed) && site_.now() < idle_until) flow(idle_until);
+  settings_.idle = false;
+  const Time limit = healed + settings_.converge_within;
+  while (!(are_workers_back(healed) && takes_requests()) && site_.now() < limit) flow(limit);
+  feed_each_partition();
+  while (!takes_requests() && site_.now() < limit) flow(limit);
+}
+
+}  // namespace wavetank::real

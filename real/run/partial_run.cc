@@ -1,0 +1,82 @@
+// The input stops for each verdict, so that a later fault cannot hide a loss.
+#include "real/run/partial_run.h"
+
+#include <algorithm>
+
+#include "real/run/finish.h"
+#include "real/run/pacer.h"
+
+namespace wavetank::real {
+
+PartialRun::PartialRun(Deployment& deployment, const Experiment& experiment, Duration commit_period)
+    : deployment_(deployment),
+      site_(deployment.site()),
+      experiment_(experiment),
+      converge_within_(experiment.scenario().expect.converge_within),
+      commit_period_(commit_period) {}
+
+void PartialRun::stop_input() {
+  deployment_.input().set_speed(0);
+  site_.recorder.record().ending.input_ended = site_.now();
+}
+
+InterimVerdict PartialRun::settle(Time healed, Duration backoff) {
+  stop_input();
+  const FinishTerms terms{.healed = healed,
+                          .input_stopped = site_.now(),
+                          .converge_within = converge_within_,
+                          .kafka_within = converge_within_ * 3,  // a broker can take long to start on a busy machine
+                          .missing_within = backoff,             // finish() and a confirmation wait longer
+                          .interim = true,
+                          .commit_period = commit_period_};
+  const DataVerdict data = await_finish(deployment_, terms);
+  judged_result_ = site_.silence.last_result();
+  const Record& record = site_.recorder.record();
+  const std::optional<Obstacle> obstacle = final_obstacle(record, site_.activity());
+  return {data, obstacle, obstacle && record.ending.survey.input_complete ? damage_so_far() : std::nullopt};
+}
+
+std::string PartialRun::await_late_results() {
+  site_.pause(site_.setup.settle + commit_period_);
+  if (site_.silence.last_result() == judged_result_) return {};
+  deployment_.read_back();
+  return deployment_.judge(true).violation;
+}
+
+DataVerdict PartialRun::finish(Duration backoff) {
+  constexpr Duration kInputPoll = 200_ms;
+  const Time backoff_ends = site_.now() + backoff;
+  deployment_.input().set_speed(1);
+  site_.pause(kFullFlow);
+  while (!site_.setup.generated_input && !deployment_.input().is_exhausted()) site_.pause(kInputPoll);
+  stop_input();
+  return await_finish(deployment_,
+                      {.healed = site_.now(),
+                       .input_stopped = site_.now(),
+                       .converge_within = converge_within_,
+                       .kafka_within = converge_within_,
+                       .missing_within = site_.setup.failure_timeout + std::max(backoff_ends - site_.now(), 0_s)});
+}
+
+Record PartialRun::record_so_far() {
+  Record copy = deployment_.snapshot();
+  experiment_.fit_to_input(copy);
+  return copy;
+}
+
+std::optional<Finding> PartialRun::damage_so_far() {
+  scenarios::RunResult run;
+  std::ignore = experiment_.judge_output(record_so_far(), false, run);
+  const auto found = std::ranges::find(run.findings, Verdict::kViolated, &Finding::verdict);
+  return found == run.findings.end() ? std::nullopt : std::optional(*found);
+}
+
+bool PartialRun::has_lasting_duplicates() {
+  const auto can_change = [](const Stream& each) {
+    return each.kind == Stream::Kind::kRows || each.kind == Stream::Kind::kFiles;
+  };
+  return std::ranges::none_of(site_.recorder.record().streams, can_change) &&
+         damage_so_far().value_or(Finding()).doubled > 0;
+}
+
+}  // namespace wavetank::real

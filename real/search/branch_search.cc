@@ -1,0 +1,273 @@
+// A round costs one start for each kind of cluster, so there are few: the quick set, the rest of the standard set, and
+// then the levels of the tree.
+#include "real/search/branch_search.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "env/counted.h"
+#include "real/search/confirmation.h"
+#include "real/search/control_runs.h"
+#include "real/search/narrowing.h"
+#include "real/search/trial_verdict.h"
+#include "scenarios/text/reader.h"
+#include "scenarios/unconfirmed.h"
+
+namespace wavetank::real {
+namespace {
+
+using State = scenarios::SearchedFault::State;
+
+constexpr size_t kParentsPerRound = 6;
+constexpr size_t kBranchesPerParent = 10;
+constexpr Duration kBranchProgressPeriod = 30_s;
+
+std::string first_line_of(const std::string& text) { return text.substr(0, text.find('\n')); }
+
+}  // namespace
+
+BranchSearch::BranchSearch(SearchContext& context) : context_(context) { context.resume(); }
+
+void BranchSearch::run() {
+  while (!has_enough() && !context_.is_interrupted() && goes_on()) {
+    std::vector<size_t> round = next_round();
+    if (round.empty()) break;
+    try_round(std::move(round));
+  }
+  tell_progress();
+}
+
+bool BranchSearch::goes_on() {
+  tell_progress();
+  const bool only_combines = agenda_.standard_tried() == agenda_.standard_count();
+  return scenarios::wall_clock() <= context_.settings.deadline - (only_combines ? context_.settings.reserve : 0_s);
+}
+
+void BranchSearch::tell_progress() {
+  std::optional<Duration>& standard_time = context_.result.summary.standard_time;
+  const size_t count = agenda_.standard_count();
+  if (!standard_time && agenda_.standard_tried() == count) {
+    standard_time = context_.elapsed();
+    if (!has_enough() && context_.options.combinations)
+      context_.tell("The standard set is complete. Further faults get the rest of the budget.");
+  }
+  if (context_.elapsed() < next_progress_ || timelines_ == 0 || has_enough()) return;
+  next_progress_ = context_.elapsed() + kBranchProgressPeriod;
+  const auto is_standard = [&](const auto& each) { return agenda_.trials()[each.first].standard; };
+  const auto waiting = static_cast<size_t>(std::ranges::count_if(tried_, is_standard));
+  const size_t done = agenda_.standard_tried() + waiting;
+  const size_t further = agenda_.further_tried() + tried_.size() - waiting;
+  std::string text = context_.progress_text(done, further);
+  if (done < count && agenda_.trials().front().outage == 0_s) {
+    const Duration each = (context_.elapsed() - began_) / static_cast<int64_t>(timelines_);
+    text += context_.estimate_text(context_.elapsed() + each * static_cast<int64_t>(count - done));
+  }
+  context_.tell(text);
+}
+
+std::vector<size_t> BranchSearch::next_round() {
+  const auto untried = [&](const auto& belongs) {
+    std::vector<size_t> round;
+    for (size_t index = 0; index < agenda_.trials().size(); ++index)
+      if (agenda_.outcome(index).state == State::kNotTried && belongs(agenda_.trials()[index])) round.push_back(index);
+    return round;
+  };
+  for (size_t index = 0; index < agenda_.generated_count(); ++index)
+    if (agenda_.outcome(index).state == State::kNotTried && agenda_.trials()[index].standard)
+      agenda_.skip_if_pointless(index);
+  std::vector<size_t> round = untried([](const Trial& trial) { return trial.standard && trial.rank == kFirst; });
+  if (round.empty()) round = untried([](const Trial& trial) { return trial.standard; });
+  if (!round.empty() || !context_.options.combinations) return round;
+  // A costly application first gets the generated trials that its standard set has left out.
+  const auto any = [](const Trial& /*trial*/) { return true; };
+  if (untried(any).empty()) agenda_.add_branches(kParentsPerRound, kBranchesPerParent);
+  return untried(any);
+}
+
+BatchEntry BranchSearch::entry_of(size_t index) const {
+  const uint32_t further = further_seeds_.contains(index) ? further_seeds_.at(index) : 0;
+  return {branch_scenario(context_.subject, agenda_.trials()[index]), context_.settings.seed + further};
+}
+
+/// A trial may have to be tried again, and the first failure ends the round early, so this takes several batches.
+void BranchSearch::try_round(std::vector<size_t> round) {
+  for (bool is_last = false; !round.empty() && !has_enough() && !is_last;) {
+    std::vector<size_t> missing;
+    std::vector<BatchEntry> entries;
+    uint64_t failures = found_;
+    for (const size_t index : round) {
+      const Trial& trial = agenda_.trials()[index];
+      if (failures >= context_.settings.max_fail) break;
+      if (tried_.contains(index)) {
+        failures += tried_.at(index).outcome.state == State::kFailed ? 1 : 0;
+      } else if (trial.idle && !is_paced(context_.subject, trial)) {
+        tried_[index] = {{.trial = static_cast<uint32_t>(index)}};
+      } else if (broken_.contains(trial.shape)) {
+        tried_[index] = {{.trial = static_cast<uint32_t>(index), .state = State::kDoubtful}};
+      } else {
+        missing.push_back(index);
+        entries.push_back(entry_of(index));
+      }
+    }
+    RunBatch batch(context_, entries);
+    const auto take = [&](size_t entry, RealOutcome run) {
+      take_run(missing[entry], entries[entry], std::move(run));
+      uint64_t so_far = found_;
+      for (const auto& [index, tried] : tried_)
+        if (tried.outcome.state == State::kFailed && ++so_far == context_.settings.max_fail)
+          batch.end_before(static_cast<size_t>(std::ranges::upper_bound(missing, index) - missing.begin()));
+    };
+    batch.run(take, [&] { return goes_on(); });
+
+    // At the end of the budget, a trial no longer waits for the untried ones before it.
+    is_last = context_.is_interrupted() || !goes_on();
+    bool is_blocked = false;
+    std::erase_if(round, [&](size_t index) {
+      const bool is_settled = !is_blocked && !has_enough() && tried_.contains(index) && settle(index);
+      is_blocked |= !is_settled && !is_last;
+      return is_settled;
+    });
+  }
+  tried_.clear();
+}
+
+void BranchSearch::take_run(size_t index, const BatchEntry& entry, RealOutcome run) {
+  ++timelines_;
+  Trial& trial = agenda_.trial(index);
+  TrialOutcome outcome{.trial = static_cast<uint32_t>(index), .state = State::kDoubtful, .position = -1};
+  if (!run.record || !run.result.real) {
+    outcome.reason = first_line_of(run.result.trouble);
+    tried_[index] = {std::move(outcome), std::move(run)};
+    return;
+  }
+  const std::optional<MissedMoment> missed = judge_single_run(entry.scenario, trial, run, outcome);
+  if (missed && missed->by_luck && further_seeds_[index] + 1 < kTriesOfMoment) {
+    ++further_seeds_[index];
+    return context_.tell(fmt::format("Again with another seed: {} ({}).", trial.description, missed->reason));
+  }
+  // A pass counts only if input has followed the faults.
+  const Ending& ending = run.record->ending;
+  if (is_paced(context_.subject, trial) && ending.input_ended <= ending.healed && outcome.state != State::kFailed) {
+    trial.alone = true;
+    return;
+  }
+  const Time began = Time{} + start_of_faults(context_.subject, trial);
+  outcome.length = std::min(ending.input_ended, ending.healed + context_.subject.profile.absence()) - began;
+  outcome.orders = orders_in(*run.record, began);
+  const bool has_passed = outcome.state == State::kPassed;
+  tried_[index] = {std::move(outcome), has_passed ? std::nullopt : std::optional(std::move(run))};
+}
+
+/// The fault-free runs had the scenario's own cluster and input, so a trial with others needs its own. Returns "" if
+/// that passes.
+std::string BranchSearch::trouble_without_faults(size_t index) {
+  const SearchSubject& subject = context_.subject;
+  const Trial& trial = agenda_.trials()[index];
+  const bool is_own_shape =
+      trial.shape.workers == subject.profile.workers && trial.shape.brokers == subject.profile.brokers;
+  if (trial.outage > 0_s || (is_own_shape && !is_paced(subject, trial))) return {};
+  BatchEntry entry = entry_of(index);
+  entry.scenario.name = subject.scenario.name;
+  entry.scenario.summary.clear();
+  entry.scenario.faults = {};
+  pipeline::PaceSpec& pace = pace_of(entry.scenario);
+  pace = {.speed = pace.speed, .from = pace.from, .commit_period = pace.commit_period};
+  const auto [control, is_new] = controls_.try_emplace(scenarios::write_scenario(entry.scenario));
+  const auto take = [&, &trouble = control->second](size_t /*entry*/, const RealOutcome& run) {
+    if (!run.record) trouble = first_line_of(run.result.trouble);
+    if (run.record && has_failed(run.result)) trouble = verdict_of_run(entry.scenario, run.result).reason;
+  };
+  if (is_new) RunBatch(context_, {entry}).run(take, [] { return true; });
+  return control->second;
+}
+
+/// For a trial whose run fails without its faults too. Returns whether it is to be tried in another way.
+bool BranchSearch::takes_other_shape(size_t index, const std::string& trouble) {
+  Trial& trial = agenda_.trial(index);
+  SearchSubject& subject = context_.subject;
+  const bool is_own = trial.shape.workers == subject.profile.workers && trial.shape.brokers == subject.profile.brokers;
+  if (is_own && std::exchange(subject.divisible, false)) {
+    context_.result.summary.limits.push_back(
+        fmt::format("Each fault got the whole input, because with a pause in the input, {}.", trouble));
+    tried_.clear();  // or else the search would depend on which of the later trials had been tried by now
+    return true;
+  }
+  if (broken_.try_emplace(trial.shape, trouble).second) context_.note_broken_shape(trial.shape, trouble);
+  std::erase_if(tried_, [&](const auto& each) { return agenda_.trials()[each.first].shape == trial.shape; });
+  if (trial.shape.brokers >= subject.profile.brokers) return false;
+  const ClusterShape reduced = trial.shape;
+  for (size_t other = 0; other < agenda_.trials().size(); ++other)
+    if (agenda_.trials()[other].shape == reduced) agenda_.trial(other).shape.brokers = subject.profile.brokers;
+  return true;
+}
+
+/// Returns false if the trial must be tried again.
+bool BranchSearch::settle(size_t index) {
+  Tried tried = std::move(tried_.extract(index).mapped());
+  const ClusterShape shape = agenda_.trials()[index].shape;
+  const State state = tried.outcome.state;
+  if (state == State::kNotTried) {
+    agenda_.excuse(index, kNeedsPauses);
+    return true;
+  }
+  const bool is_suspect = state == State::kFailed || (tried.run && !tried.run->record);
+  std::string trouble = broken_.contains(shape) ? broken_.at(shape) : "";
+  if (trouble.empty() && is_suspect) trouble = trouble_without_faults(index);
+  if (!trouble.empty()) {
+    if (takes_other_shape(index, trouble)) return false;
+    context_.conclude_broken_shape(index, trouble);
+    agenda_.find_substitute(index);
+  } else if (state == State::kFailed) {
+    settle_failure(index, std::move(tried));
+  } else {
+    note(std::move(tried.outcome));
+  }
+  return true;
+}
+
+void BranchSearch::note(TrialOutcome outcome) {
+  const size_t index = outcome.trial;
+  const State state = outcome.state;
+  if (state == State::kKnown)
+    context_.tell(
+        fmt::format("Known failure: {} ({}).", agenda_.trials()[index].description, outcome.known.at(0).name));
+  agenda_.note(std::move(outcome));
+  if (state == State::kNoEffect && index < agenda_.generated_count()) agenda_.find_substitute(index);
+}
+
+/// Only a fresh run can report a failure, so that no fault of a snapshot is taken for one of the application.
+void BranchSearch::settle_failure(size_t index, Tried tried) {
+  const Trial& trial = agenda_.trials()[index];
+  BatchEntry entry = entry_of(index);
+  entry.fresh = true;
+  context_.tell(
+      fmt::format("Candidate: {} ({}). Repeating it in a fresh run.", trial.description, tried.outcome.reason));
+  RealOutcome fresh;
+  RunBatch(context_, {entry}).run([&](size_t, RealOutcome run) { fresh = std::move(run); }, [] { return true; });
+  TrialOutcome outcome = tried.outcome;
+  if (!fresh.record || !has_failed(fresh.result)) {
+    outcome.state = State::kDoubtful;
+    outcome.reason = fmt::format("{} ({}), and {}", scenarios::kFailedOnce, outcome.reason,
+                                 context_.is_interrupted() ? "the search ended before that was confirmed"
+                                                           : "then did not fail in a fresh run with the same seed");
+    context_.result.unconfirmed.push_back(std::move(*tried.run->record));
+    return note(std::move(outcome));
+  }
+  const bool is_same = fresh.record->header.digest == tried.run->record->header.digest;
+  context_.add_controls(entry.scenario, trial, fresh);
+  judge_single_run(entry.scenario, trial, fresh, outcome);
+  note(outcome);
+  if (outcome.state != State::kFailed) return;
+
+  ++found_;
+  std::optional<Duration>& found_after = context_.result.summary.found_after;
+  found_after = found_after.value_or(context_.elapsed());
+  context_.tell(fmt::format("Confirmed: {}.", trial.description));
+  FoundFailure failure{std::move(entry.scenario), std::move(fresh.result), std::move(fresh.record), trial};
+  if (!is_same) failure.run.caveats.emplace_back("The branch that found this failure differed from this fresh run.");
+  if (trial.outage == 0_s && goes_on()) timelines_ += narrow_failure(context_, failure);
+  context_.result.failures.push_back(std::move(failure));
+}
+
+}  // namespace wavetank::real

@@ -1,0 +1,69 @@
+// What the searches in both kinds of time do alike.
+#include "real/search/context.h"
+
+#include <fmt/format.h>
+
+#include "real/search/control_runs.h"
+
+namespace wavetank::real {
+namespace {
+
+bool tries_outages(const Agenda& agenda) { return agenda.standard_count() > 0 && agenda.trials().front().outage > 0_s; }
+
+}  // namespace
+
+void SearchContext::tell(const std::string& text) const {
+  settings.tell(fmt::format("{:3}:{:02}  {}", elapsed() / 60_s, elapsed() / 1_s % 60, text));
+}
+
+std::string SearchContext::progress_text(size_t standard, size_t further) const {
+  if (tries_outages(agenda)) return fmt::format("{} of {} long outages tried", standard, agenda.standard_count());
+  return fmt::format("{} of {} {} faults{} tried", standard, agenda.standard_count(),
+                     settings.quick ? "quick" : "standard",
+                     further > 0 ? fmt::format(" and {} further ones", further) : "");
+}
+
+std::string SearchContext::estimate_text(Duration whole) const {
+  return fmt::format("; the set will take about {} min{}", whole / 60_s + 1,
+                     settings.began + whole > settings.deadline ? ", so raise --budget or use --resume" : "");
+}
+
+void SearchContext::resume() {
+  agenda.resume(settings.earlier);
+  if (agenda.standard_tried() == 0) return;
+  settings.tell(result.summary.limits.emplace_back(
+      fmt::format("{} faults are taken from earlier searches, which assumes that the application has not changed.",
+                  agenda.standard_tried())));
+}
+
+void SearchContext::add_controls(const scenarios::Scenario& scenario, const Trial& trial, RealOutcome& run) const {
+  SearchSettings control = settings;
+  control.options = options;
+  control.tell = [&](const std::string& line) { tell(line); };
+  add_control_runs(scenario, control, run);
+  if (trial.outage > 0_s) control_long_outage(subject, scenario, control, run);
+}
+
+bool SearchContext::has_extra_worker(ClusterShape shape) const {
+  const Profile& profile = subject.profile;
+  return shape.brokers >= profile.brokers && subject.set_workers == nullptr && shape.workers > profile.workers;
+}
+
+void SearchContext::note_broken_shape(ClusterShape shape, const std::string& trouble) {
+  if (has_extra_worker(shape) && !tries_outages(agenda))
+    result.summary.limits.push_back(
+        fmt::format("No worker was paused and no partition was moved, because with a second worker, {}.", trouble));
+}
+
+void SearchContext::conclude_broken_shape(size_t trial, const std::string& trouble) {
+  const ClusterShape shape = agenda.trials()[trial].shape;
+  const std::string reason =
+      fmt::format("with {} workers{}, and no fault: {}", shape.workers,
+                  shape.brokers == 0 ? "" : fmt::format(" and {} brokers", shape.brokers), trouble);
+  if (has_extra_worker(shape))
+    agenda.excuse(trial, reason);
+  else
+    agenda.conclude(trial, scenarios::SearchedFault::State::kDoubtful, reason);
+}
+
+}  // namespace wavetank::real

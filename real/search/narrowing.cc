@@ -1,0 +1,268 @@
+// A fault is moved from message to message, and not by a time, because the steps that matter can be microseconds apart.
+// A run in which the fault comes later shows those messages, and until then it is the run without the fault.
+#include "real/search/narrowing.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <set>
+
+#include "env/counted.h"
+#include "real/kafka/steps.h"
+#include "real/record/steps.h"
+#include "real/search/confirmation.h"
+#include "real/search/run_batch.h"
+#include "real/search/trial_verdict.h"
+#include "scenarios/text/fault_text.h"
+
+namespace wavetank::real {
+namespace {
+
+constexpr Duration kLaterRun = 1500_ms;
+constexpr size_t kMomentsOnEachSide = 4;
+constexpr size_t kMomentsOfCostlyRun = 2;
+constexpr size_t kMostShrinkingRounds = 3;
+
+struct StepMessage {
+  const Exchange* exchange;
+  std::string text;
+};
+
+/// The requests that are steps of `node`, and the replies that deliver to it or answer those. `node` may be kNoNode.
+std::vector<StepMessage> step_messages(const Record& record, NodeId node) {
+  constexpr std::array kNames{"a delivery", "an acknowledgement", "a write", "a commit", "an abort", "a join",
+                              "a leave"};
+  std::map<size_t, std::string> texts;
+  for (const InputStep& step : steps_of(record)) {
+    if (node != kNoNode && step.node != node) continue;
+    const std::string name = kNames.at(static_cast<size_t>(step.kind));
+    const Exchange& own = record.exchanges[step.exchange];
+    texts.try_emplace(step.exchange, name);
+    for (size_t i = step.exchange + 1; !own.reply && i < record.exchanges.size(); ++i) {
+      const Exchange& later = record.exchanges[i];
+      if (later.at > step.answered) break;
+      if (later.at != step.answered || !later.reply || later.connection != own.connection) continue;
+      texts.try_emplace(i, "the reply to " + name);
+      break;
+    }
+  }
+  std::vector<StepMessage> messages;
+  for (const auto& [index, text] : texts) {
+    const Exchange& each = record.exchanges[index];
+    // A trigger cannot tell two messages of the same instant apart.
+    if (!step_name(native_steps(), each).empty() && (messages.empty() || messages.back().exchange->at != each.at))
+      messages.push_back({&each, text});
+  }
+  return messages;
+}
+
+Trial moved_by(Trial trial, size_t fault, Duration time) {
+  faults::Trigger& trigger = trial.faults[fault].trigger;
+  if (trigger.kind == faults::Trigger::Kind::kEvent)
+    trigger.since += time;
+  else
+    trigger.at += time;
+  return trial;
+}
+
+class Narrowing {
+ public:
+  Narrowing(SearchContext& context, FoundFailure& failure)
+      : context_(context), failure_(failure), trial_(failure.trial) {}
+
+  uint64_t run() {
+    shrink();
+    std::vector<std::string> sentences;
+    if (!needed_.empty())
+      sentences.push_back(fmt::format("It does not fail in this way without {}.", fmt::join(needed_, ", or without ")));
+    if (const std::string window = move_last_fault(); !window.empty()) sentences.push_back(window);
+    failure_.narrowness = fmt::format("{}", fmt::join(sentences, " "));
+    return timelines_;
+  }
+
+ private:
+  struct Variant {
+    scenarios::Scenario scenario;
+    RealOutcome run = {};
+    std::optional<bool> fails = {};
+  };
+
+  std::vector<Variant> try_all(const std::vector<Trial>& trials) {
+    std::vector<Variant> variants;
+    std::vector<BatchEntry> entries;
+    for (const Trial& trial : trials)
+      entries.push_back(
+          {variants.emplace_back(Variant{branch_scenario(context_.subject, trial)}).scenario, failure_.run.seed});
+    const auto take = [&](size_t entry, RealOutcome run) {
+      ++timelines_;
+      Variant& variant = variants[entry];
+      TrialOutcome outcome;
+      if (run.record && run.result.real) judge_single_run(variant.scenario, trials[entry], run, outcome);
+      if (outcome.state == scenarios::SearchedFault::State::kPassed) variant.fails = false;
+      if (has_failed(run.result) && scenarios::violated_by(run.result) == scenarios::violated_by(failure_.run))
+        variant.fails = true;
+      variant.run = std::move(run);
+    };
+    RunBatch(context_, std::move(entries)).run(take, [&] {
+      return scenarios::wall_clock() < context_.settings.deadline;
+    });
+    return variants;
+  }
+
+  /// A smaller plan that fails is a branch too, so it replaces the failure only after a fresh run.
+  bool adopt(const Trial& smaller, Variant variant) {
+    RealOutcome fresh;
+    RunBatch(context_, {{variant.scenario, failure_.run.seed, true}})
+        .run([&](size_t, RealOutcome run) { fresh = std::move(run); }, [] { return true; });
+    if (!fresh.record) return false;
+    context_.add_controls(variant.scenario, smaller, fresh);
+    if (!has_failed(fresh.result) || !fails_alike(fresh.result, failure_.run)) return false;
+    scenarios::ShrunkFailure& shrunk =
+        fresh.result.shrunk.emplace(scenarios::ShrunkFailure{.seed = failure_.run.seed,
+                                                             .violated = scenarios::violated_by(fresh.result),
+                                                             .faults_before = failure_.trial.faults.size()});
+    for (const faults::Fault& fault : variant.scenario.faults.faults)
+      shrunk.faults.push_back(scenarios::fault_text(fault));
+    failure_ = {std::move(variant.scenario), std::move(fresh.result), std::move(fresh.record), failure_.trial};
+    trial_ = smaller;
+    return true;
+  }
+
+  void shrink() {
+    const Time began = scenarios::wall_clock();
+    bool is_smallest = false;
+    for (size_t round = 0; round < kMostShrinkingRounds && !is_smallest; ++round) {
+      const std::vector<Trial> smaller = smaller_trials(trial_);
+      std::vector<Variant> variants = try_all(smaller);
+      needed_.clear();
+      is_smallest = true;
+      for (size_t i = 0; i < smaller.size() && is_smallest; ++i) {
+        const auto gone = std::ranges::mismatch(trial_.faults, smaller[i].faults).in1;
+        if (variants[i].fails == false && smaller[i].faults.size() < trial_.faults.size())
+          needed_.push_back(fmt::format("the fault `{}`", gone->id));
+        if (variants[i].fails == true && fails_alike(variants[i].run.result, failure_.run))
+          is_smallest = !adopt(smaller[i], std::move(variants[i]));
+      }
+    }
+    if (!is_smallest) needed_.clear();
+    if (std::optional<scenarios::ShrunkFailure>& shrunk = failure_.run.shrunk) {
+      shrunk->runs = timelines_;
+      shrunk->wall_time = scenarios::wall_clock() - began;
+      shrunk->complete = is_smallest;
+    }
+  }
+
+  std::string move_last_fault() {
+    const Record& record = *failure_.record;
+    const faults::LedgerEntry* last = nullptr;
+    for (const faults::LedgerEntry& each : record.faults.ledger)
+      if (each.touched > 0 && (last == nullptr || each.start >= last->start)) last = &each;
+    const auto fault =
+        last == nullptr ? trial_.faults.end() : std::ranges::find(trial_.faults, last->id, &faults::Fault::id);
+    if (fault == trial_.faults.end()) return {};
+    const auto index = static_cast<size_t>(fault - trial_.faults.begin());
+    const auto node = std::ranges::find(record.header.nodes, last->what, &RecordedNode::name);
+    const bool hits_a_program = node != record.header.nodes.end() && node->is_program();
+    if (!hits_a_program) return move_in_time(index, *last);
+    return move_between_steps(index, *last, static_cast<NodeId>(node - record.header.nodes.begin()));
+  }
+
+  /// A fault of messages then hits the next ones of its kind.
+  std::string move_in_time(size_t fault, const faults::LedgerEntry& entry) {
+    const faults::Trigger& trigger = trial_.faults[fault].trigger;
+    const Duration earliest = trigger.kind == faults::Trigger::Kind::kEvent ? trigger.since : trigger.at;
+    std::vector<Trial> trials;
+    std::vector<Duration> shifts{-300_ms, 300_ms, 1_s};
+    if (!context_.subject.costly) shifts = {-400_ms, -100_ms, 100_ms, 400_ms, 1500_ms};
+    std::erase_if(shifts, [&](Duration shift) { return earliest + shift < 0_s; });
+    for (const Duration shift : shifts) trials.push_back(moved_by(trial_, fault, shift));
+    const std::vector<Variant> variants = try_all(trials);
+    std::set<Time> starts{entry.start};  // a fault that waits for a message may meet the same one again
+    std::array<std::vector<std::string>, 2> by_verdict;
+    for (const Variant& variant : variants) {
+      if (!variant.fails) continue;
+      const auto& ledger = variant.run.record->faults.ledger;
+      const auto own = std::ranges::find(ledger, entry.id, &faults::LedgerEntry::id);
+      if (own == ledger.end() || !own->started || !starts.insert(own->start).second) continue;
+      const Duration shift = own->start - entry.start;
+      by_verdict.at(*variant.fails ? 1 : 0)
+          .push_back(fmt::format("{} {}", for_people(std::max(shift, -shift)), shift < 0_s ? "earlier" : "later"));
+    }
+    std::vector<std::string> clauses;
+    if (!by_verdict[1].empty()) clauses.push_back(fmt::format("also fails {}", fmt::join(by_verdict[1], ", ")));
+    if (!by_verdict[0].empty()) clauses.push_back(fmt::format("passes {}", fmt::join(by_verdict[0], ", ")));
+    return clauses.empty() ? "" : fmt::format("The fault `{}` {}.", entry.id, fmt::join(clauses, "; it "));
+  }
+
+  std::string move_between_steps(size_t fault, const faults::LedgerEntry& entry, NodeId node) {
+    const Time origin = Time{} + start_of_faults(context_.subject, trial_);
+    Trial later = moved_by(trial_, fault, kLaterRun);
+    if (faults::Trigger& trigger = later.faults[fault].trigger; trigger.kind == faults::Trigger::Kind::kEvent)
+      trigger.since = entry.start + kLaterRun - origin;
+    const std::vector<Variant> shown = try_all({later});
+    if (!shown.front().run.record) return {};
+    const Record& record = *shown.front().run.record;
+    std::vector<StepMessage> messages = step_messages(record, node);
+    std::erase_if(messages, [&](const StepMessage& each) {
+      return each.exchange->at < Time{} || each.exchange->at >= entry.start + kLaterRun;
+    });
+    const auto next =
+        std::ranges::find_if(messages, [&](const auto& each) { return each.exchange->at >= entry.start; });
+    if (next == messages.end()) return move_in_time(fault, entry);
+    const size_t reach = context_.subject.costly ? kMomentsOfCostlyRun : kMomentsOnEachSide;
+    const auto own = static_cast<size_t>(next - messages.begin());
+    const size_t first = own - std::min(own, reach);
+    std::vector<TriedMoment> moments;
+    std::vector<Trial> trials;
+    for (size_t i = first; i < std::min(own + reach + 1, messages.size()); ++i) {
+      const Exchange& message = *messages[i].exchange;
+      moments.push_back({messages[i].text, true});
+      if (i == own) continue;
+      faults::Trigger& trigger = trials.emplace_back(trial_).faults[fault].trigger =
+          step_trigger(std::string(step_name(native_steps(), message)), "", "");
+      (message.reply ? trigger.to : trigger.by) = entry.what;
+      trigger.since = message.at - origin;
+    }
+    const std::vector<Variant> variants = try_all(trials);
+    for (size_t i = 0; i < variants.size(); ++i) moments[i < own - first ? i : i + 1].fails = variants[i].fails;
+    return window_text(entry.id, entry.what, moments, own - first);
+  }
+
+  SearchContext& context_;
+  FoundFailure& failure_;
+  Trial trial_;                      // the smallest that fails
+  std::vector<std::string> needed_;  // the faults without which it passes
+  uint64_t timelines_ = 0;
+};
+
+}  // namespace
+
+uint64_t narrow_failure(SearchContext& context, FoundFailure& failure) {
+  context.tell("Branching around the failure: without each fault, and with the last one earlier and later.");
+  return Narrowing(context, failure).run();
+}
+
+std::string window_text(const std::string& fault, const std::string& node, const std::vector<TriedMoment>& moments,
+                        size_t own) {
+  const auto judged = std::ranges::count_if(moments, [](const TriedMoment& each) { return each.fails.has_value(); });
+  if (judged < 2) return {};
+  size_t first = own;
+  size_t last = own;
+  while (first > 0 && moments[first - 1].fails == true) --first;
+  while (last + 1 < moments.size() && moments[last + 1].fails == true) ++last;
+  const bool passes_before = first > 0 && moments[first - 1].fails == false;
+  const bool passes_after = last + 1 < moments.size() && moments[last + 1].fails == false;
+  const std::string tried = fmt::format("The fault `{}` was tried before each of {} of {}, and fails at {}", fault,
+                                        quantity(static_cast<uint64_t>(judged), "neighbouring message"), node,
+                                        std::ranges::count(moments, std::optional(true), &TriedMoment::fails));
+  if (passes_before && passes_after)
+    return fmt::format("{}. It fails if it comes between {} and {}, and passes just before and just after.", tried,
+                       moments[first - 1].message, moments[last].message);
+  if (passes_before)
+    return fmt::format("{}. It passes before {}, and fails after it.", tried, moments[first - 1].message);
+  if (passes_after) return fmt::format("{}. It fails before {}, and passes after it.", tried, moments[last].message);
+  return tried + ".";
+}
+
+}  // namespace wavetank::real

@@ -1,0 +1,27 @@
+// Narrowing: branches around a failure, to find which faults it needs and within which moments the last one must come.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "real/search/context.h"
+
+namespace wavetank::real {
+
+/// Replaces the failure by that of a smaller plan, if there is one, and sets its `narrowness`. Returns the number of
+/// timelines that this took.
+uint64_t narrow_failure(SearchContext& context, FoundFailure& failure);
+
+/// A moment to which a fault was moved: just before a message passes.
+struct TriedMoment {
+  std::string message;        ///< "the reply to a write"
+  std::optional<bool> fails;  ///< nothing: the run had no verdict, or another failure
+};
+
+/// `moments` are consecutive messages of `node`, and the fault fails at the one with the index `own`. Returns a
+/// sentence, or "" if no other moment has a verdict.
+std::string window_text(const std::string& fault, const std::string& node, const std::vector<TriedMoment>& moments,
+                        size_t own);
+
+}  // namespace wavetank::real

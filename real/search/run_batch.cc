@@ -1,0 +1,180 @@
+// A job is one start, in a process of its own. A job with one entry takes no snapshot, and so is a fresh run.
+#include "real/search/run_batch.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "real/judge/judge.h"
+#include "real/run/machines.h"
+#include "real/run/problems.h"
+#include "real/search/adapter.h"
+#include "scenarios/text/reader.h"
+#include "supervisor/supervisor.h"
+
+namespace wavetank::real {
+namespace {
+
+/// The budget ends a job that takes too long.
+constexpr Duration kLongestJob = 7 * 86'400_s;
+/// A passing state, such as a vfork(), refuses one snapshot. A lasting one refuses each.
+constexpr uint32_t kMostRefusals = 3;
+/// A further start must save at least so many branches of waiting.
+constexpr size_t kFewestEntriesOfPart = 4;
+
+/// The same for two entries exactly if their runs are the same until a fault or its pace makes a difference.
+std::string beginning_of(const BatchEntry& entry, const SearchSettings& settings) {
+  scenarios::Scenario common = entry.scenario;
+  common.name = "common";
+  common.summary.clear();
+  common.faults = {};
+  pipeline::PaceSpec& pace = pace_of(common);
+  pace = {.speed = pace.speed, .commit_period = pace.commit_period};
+  const faults::FaultPlan& plan = entry.scenario.faults;
+  std::string text = fmt::format("{} {} {} {}\n", entry.seed, has_disk_faults(plan.faults),
+                                 names_service_steps(plan) && !settings.options.relay_services,
+                                 settings.experiment_of(entry.scenario)->setup().kafka.combined);
+  for (const FaultAdapter* adapter : fault_adapters()) text += adapter->effect_on_start(entry.scenario);
+  return text + scenarios::write_scenario(common);
+}
+
+}  // namespace
+
+RunBatch::RunBatch(SearchContext& context, std::vector<BatchEntry> entries)
+    : context_(context),
+      entries_(std::move(entries)),
+      is_done_(entries_.size()),
+      wanted_(entries_.size()),
+      pool_({context.options.parallel_runs, kLongestJob}) {
+  plan_jobs();
+}
+
+/// A group that would keep one core busy for longer than the others take is cut into parts. Entries with the same first
+/// fault stay together, because they may share it. The jobs with the earliest entries come first.
+void RunBatch::plan_jobs() {
+  std::map<std::string, std::vector<size_t>> groups;
+  for (size_t entry = 0; entry < entries_.size(); ++entry)
+    if (entries_[entry].fresh)
+      waiting_.push_back({entry});
+    else
+      groups[beginning_of(entries_[entry], context_.settings)].push_back(entry);
+  const size_t fair_share = entries_.size() / context_.options.parallel_runs + 1;
+  const size_t most = std::clamp(fair_share, kFewestEntriesOfPart, BranchedRun::kMostScenarios);
+  for (const auto& [beginning, group] : groups) {
+    const auto family_of = [&](size_t entry) {
+      const std::vector<faults::Fault>& own = entries_[entry].scenario.faults.faults;
+      return *std::ranges::find_if(group, [&](size_t other) {
+        const std::vector<faults::Fault>& others = entries_[other].scenario.faults.faults;
+        return other == entry || (!own.empty() && !others.empty() && own.front() == others.front());
+      });
+    };
+    std::multimap<size_t, size_t> by_family;
+    for (const size_t entry : group) by_family.emplace(family_of(entry), entry);
+    std::vector<std::vector<size_t>> parts((group.size() + most - 1) / most);
+    for (size_t place = 0; const auto& [family, entry] : by_family)
+      parts[place++ * parts.size() / group.size()].push_back(entry);
+    for (std::vector<size_t>& part : parts) std::ranges::sort(waiting_.emplace_back(std::move(part)));
+  }
+  std::ranges::sort(waiting_);
+}
+
+void RunBatch::end_before(size_t entry) {
+  wanted_ = std::min(wanted_, entry);
+  for (const auto& [token, job] : jobs_)
+    job.branches.end_before(static_cast<size_t>(std::ranges::lower_bound(job.entries, wanted_) - job.entries.begin()));
+}
+
+void RunBatch::fail_entry(size_t entry, const Error& error, const Take& take) {
+  is_done_[entry] = true;
+  take(entry, {set_up_failure(entries_[entry].scenario, entries_[entry].seed, error)});
+}
+
+void RunBatch::start_job(std::vector<size_t> entries, const Take& take) {
+  std::erase_if(entries, [&](size_t entry) { return !is_open(entry); });
+  if (entries.empty()) return;
+  for (; context_.refusals >= kMostRefusals && entries.size() > 1; entries.pop_back())
+    waiting_.push_front({entries.back()});
+  Result<BranchedRun> branches = BranchedRun::create();
+  if (!branches) {
+    for (const size_t entry : entries) fail_entry(entry, branches.error(), take);
+    return;
+  }
+  const uint64_t token = next_token_++;
+  const Job& job = jobs_.emplace(token, Job{std::move(entries), std::move(*branches)}).first->second;
+  scenarios::RealSearch& summary = context_.result.summary;
+  ++summary.runs;
+  summary.parallel_runs = std::max(summary.parallel_runs, static_cast<uint32_t>(jobs_.size()));
+  pool_.start(token, [&] {
+    std::vector<const scenarios::Scenario*> scenarios;
+    for (const size_t entry : job.entries) scenarios.push_back(&entries_[entry].scenario);
+    job.branches.run(*context_.settings.experiment_of(*scenarios.front()), scenarios,
+                     entries_[job.entries.front()].seed, context_.options);
+    return Bytes();
+  });
+}
+
+void RunBatch::take_refusal(const Job& job, const BranchedRun::Ending& ending) {
+  for (PlanGroup group : ending.refused) {
+    for (size_t& each : group) each = job.entries[each];
+    waiting_.push_front(std::move(group));
+  }
+  if (++context_.refusals != kMostRefusals) return;
+  std::string reason = ending.record.error().message;
+  if (reason.starts_with(supervisor::kNoSnapshot)) reason.erase(0, supervisor::kNoSnapshot.size());
+  context_.tell(context_.result.summary.limits.emplace_back(
+      fmt::format("Each fault needs a fresh run, which is slower, because the run cannot be branched: {}.", reason)));
+}
+
+void RunBatch::take_endings(Job& job, const Take& take) {
+  for (BranchedRun::Ending& ending : job.branches.take_endings()) {
+    if (!ending.refused.empty()) take_refusal(job, ending);
+    for (const PlanGroup& group : ending.refused)
+      for (const size_t scenario : group) job.is_passed_on[scenario] = true;
+    for (const size_t scenario : ending.scenarios) {
+      const size_t index = job.entries[scenario];
+      if (!is_open(index)) continue;
+      if (!ending.record) {
+        fail_entry(index, ending.record.error(), take);
+        continue;
+      }
+      is_done_[index] = true;
+      take(index, judge_branch(*context_.settings.experiment_of(entries_[index].scenario), *ending.record));
+    }
+  }
+}
+
+/// An entry without an ending could not be a branch, or its job has died.
+void RunBatch::end_job(const scenarios::ChildEnding& ending, const Take& take) {
+  take_endings(jobs_.at(ending.token), take);
+  const Job job = std::move(jobs_.extract(ending.token).mapped());
+  for (size_t scenario = job.entries.size(); scenario-- > 0;) {
+    const size_t index = job.entries[scenario];
+    if (!is_open(index) || job.is_passed_on[scenario]) continue;
+    if (job.entries.size() > 1)
+      waiting_.push_front({index});
+    else
+      fail_entry(index, {ErrorCode::kInputOutput, ending.answered ? "the run has left no record" : ending.trouble},
+                 take);
+  }
+}
+
+void RunBatch::run(const Take& take, const std::function<bool()>& goes_on) {
+  const auto has_open = [&] {
+    return std::find(is_done_.begin(), is_done_.begin() + static_cast<ptrdiff_t>(wanted_), false) - is_done_.begin() <
+           static_cast<ptrdiff_t>(wanted_);
+  };
+  while (has_open() && !context_.is_interrupted() && goes_on()) {
+    while (!pool_.full() && !waiting_.empty()) {
+      std::vector<size_t> next = std::move(waiting_.front());
+      waiting_.pop_front();
+      start_job(std::move(next), take);
+    }
+    const std::vector<scenarios::ChildEnding> endings = pool_.wait(100_ms);
+    if (context_.is_interrupted()) break;  // which ends the runs too
+    for (auto& [token, job] : jobs_) take_endings(job, take);
+    for (const scenarios::ChildEnding& ending : endings) end_job(ending, take);
+  }
+  pool_.kill_all();
+}
+
+}  // namespace wavetank::real

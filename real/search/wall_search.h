@@ -1,0 +1,11 @@
+// The search in wall time: campaigns and single runs find candidates, which further runs confirm.
+#pragma once
+
+#include "real/search/context.h"
+
+namespace wavetank::real {
+
+/// Until the agenda is done, the failures are enough, or the deadline has passed.
+void search_in_wall_time(SearchContext& context);
+
+}  // namespace wavetank::real
