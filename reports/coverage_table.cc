@@ -105,6 +105,7 @@ void add_shard(const scenarios::RealSearch& shard, scenarios::RealSearch& whole)
   whole.runs += shard.runs;
   whole.parallel_runs = std::max(whole.parallel_runs, shard.parallel_runs);
   whole.quick |= shard.quick;
+  whole.timelines += shard.timelines;
   whole.standard_time =
       whole.standard_time && shard.standard_time ? std::max(whole.standard_time, shard.standard_time) : std::nullopt;
   if (!whole.found_after) whole.found_after = shard.found_after;

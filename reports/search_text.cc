@@ -127,8 +127,9 @@ std::string search_sentence(const scenarios::RealSearch& search) {
         "{} stayed unconfirmed. Under the fault \"{}\", {}. ",
         counted(static_cast<uint64_t>(std::ranges::count_if(search.faults, scenarios::is_unconfirmed)), "failure"),
         first->description, first->reason);
-  text += fmt::format("The search of `{}` injected {} in {}, up to {} at once.", search.scenario,
-                      counted(tried, "fault"), counted(search.runs, "run"), search.parallel_runs);
+  const std::string timelines = search.timelines == 0 ? "" : counted(search.timelines, "timeline") + " of ";
+  text += fmt::format("The search of `{}` injected {} in {}{}, up to {} at once.", search.scenario,
+                      counted(tried, "fault"), timelines, counted(search.runs, "run"), search.parallel_runs);
   if (search.found_after)
     return text + fmt::format(" A failure was confirmed after {}.", for_people(*search.found_after));
   return text + (search.standard_time ? fmt::format(" The {} set took {}.", search.quick ? "quick" : "standard",

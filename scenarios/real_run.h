@@ -162,6 +162,7 @@ struct RealSearch {
   std::vector<CoverageCell> cells = {};
   uint64_t whole_set = 0;  ///< the faults that the generator has made, of which `faults` may have only a part
   bool quick = false;      ///< it stopped after the faults that touch every row and kind
+  uint64_t timelines = 0;  ///< of a search in virtual time: the branches and fresh runs that its `runs` have given
 };
 
 struct RealRun {
@@ -204,7 +205,7 @@ BOOST_DESCRIBE_STRUCT(SearchedFault, (), (group, description, state, standard, r
 BOOST_DESCRIBE_STRUCT(CoverageCell, (), (section, target, kind, omission, applies, must_hit))
 BOOST_DESCRIBE_STRUCT(RealSearch, (),
                       (scenario, faults, limits, runs, parallel_runs, orders, standard_time, found_after,
-                       known_not_seen, cells, whole_set, quick))
+                       known_not_seen, cells, whole_set, quick, timelines))
 BOOST_DESCRIBE_STRUCT(RealRun, (),
                       (began_unix_ms, kafka_version, logs, prediction, record, clients, longest_stall, parallel_runs,
                        cause, exits, repeats, failed_repeats, deterministic, exact, minimal_environment, host,

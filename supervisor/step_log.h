@@ -37,6 +37,8 @@ class StepLog {
 
   void add_host_file(std::string path) { host_files_.insert(std::move(path)); }
 
+  void count_rewind() { ++trace_.rewinds; }
+
   Trace finish() {
     trace_.host_files.assign(host_files_.begin(), host_files_.end());
     trace_.digest = to_string(digest_.digest());

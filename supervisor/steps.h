@@ -34,8 +34,9 @@ struct Trace {
   std::vector<std::string> names;
   std::vector<UnknownCall> unknown_calls = {};
   std::vector<std::string> host_files = {};  ///< the absolute paths outside /dev, /proc and /sys that programs opened
+  uint64_t rewinds = 0;                      ///< as Options::rewind_period has caused
 };
-BOOST_DESCRIBE_STRUCT(Trace, (), (digest, count, steps, names, unknown_calls, host_files))
+BOOST_DESCRIBE_STRUCT(Trace, (), (digest, count, steps, names, unknown_calls, host_files, rewinds))
 
 /// Describes the first step that differs between two runs that kept their steps; "" if none does.
 std::string first_difference(const Trace& first, const Trace& second);

@@ -23,7 +23,7 @@ Result<Outcome> supervise([[maybe_unused]] const std::function<int()>& harness,
   try {
     libseccomp();  // the harness could not report that it is missing
     const int status = run_traced(kernel.emplace(options), harness, {install_filter, handle_call});
-    outcome = Outcome{status, kernel->timeline.now() - Time{}, kernel->steps.finish(), kernel->rewinds};
+    outcome = Outcome{status, kernel->timeline.now() - Time{}, kernel->steps.finish()};
   } catch (const Uncontrollable& error) {
     outcome = make_error(ErrorCode::kInvalid, error.what());
   }

@@ -24,7 +24,6 @@ struct Outcome {
   int status = 0;  ///< of the harness, as waitpid() reports it
   Duration elapsed;
   Trace trace;
-  uint64_t rewinds = 0;  ///< as Options::rewind_period has caused
 };
 
 struct Options {

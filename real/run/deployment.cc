@@ -20,9 +20,11 @@ Setup setup_for(const Experiment& experiment, const RealOptions& options) {
   for (RoleSetup& role : setup.roles)
     role.relayed |= (options.relay_services || names_service_steps(experiment.scenario().faults)) && role.port == 0 &&
                     role.is_service() && !role.command.arguments.empty();
-  // Idle threads and the controller's empty records cost CPU time in every virtual second. Later lines take precedence.
+  // Idle threads and the controller's empty records cost CPU time in every virtual second, and a sparse index makes
+  // each fetch read many batches. Later lines take precedence.
   if (options.deterministic)
-    setup.kafka.properties.insert(0, "num.network.threads=1\nnum.io.threads=2\nmetadata.max.idle.interval.ms=0\n");
+    setup.kafka.properties.insert(
+        0, "num.network.threads=1\nnum.io.threads=2\nmetadata.max.idle.interval.ms=0\nlog.index.interval.bytes=1\n");
   return setup;
 }
 

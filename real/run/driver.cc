@@ -28,6 +28,8 @@ namespace wavetank::real {
 namespace {
 
 constexpr Duration kExaminationPeriod = 300_ms;
+/// Most of a branch's CPU time is the brokers' work on each record.
+constexpr Duration kPacedFullFlow = 1_s;
 constexpr Duration kProgressPeriod = 20_s;
 constexpr Duration kInputFailurePatience = 20_s;
 
@@ -152,7 +154,8 @@ class Driver {
     const auto [first_speed, idle] =
         plans_.agree([](const RunPlan& plan) { return std::pair(as_speed(plan.pace.first_speed), plan.pace.idle); });
     Pacer pacer(deployment_, *injector_,
-                {speed, first_speed > 0 ? first_speed : speed, idle, experiment_.scenario().expect.converge_within});
+                {speed, first_speed > 0 ? first_speed : speed, idle, experiment_.scenario().expect.converge_within,
+                 kPacedFullFlow});
     step_until(
         [&](const RunPlan& plan) {
           return pacer.end_of_injection(plan.faults, plans_.ledger_of(plan), plan.pace.patience);
@@ -161,16 +164,14 @@ class Driver {
     heal();
     const Time healed = site_.now();
     pacer.recover(healed, plans_.agree([](const RunPlan& plan) { return plan.pace.patience; }));
-    const bool ran_dry = input_.is_exhausted();
 
     options_.progress("waiting for the application to catch up");
     PartialRun partial(deployment_, experiment_, setup_.pace.commit_period);
     const InterimVerdict verdict = partial.settle(healed, retransmission_delay(injector_->ledger(), site_.now()));
     const bool is_right = !verdict.obstacle && verdict.data.violation.empty() && partial.await_late_results().empty();
     if (!is_right && !partial.has_lasting_duplicates())
-      partial.finish(retransmission_delay(injector_->ledger(), site_.now()));
-    Ending& ending = record().ending;
-    if (ran_dry) ending.input_ended = std::min(ending.input_ended, healed);
+      partial.finish(retransmission_delay(injector_->ledger(), site_.now()), options_.sends_rest ? 1 : speed,
+                     options_.sends_rest);
   }
 
   /// A fault that waits for a request stays armed for as long as a backlog gives results.

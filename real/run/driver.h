@@ -35,6 +35,7 @@ struct RealOptions {
   bool whole_logs = false;                    ///< in the record, in place of their last lines
   bool minimal_environment = false;           ///< in virtual time, the programs get fixed variables, user and paths
   std::vector<std::string> usual_calls = {};  ///< the unknown system calls that the fault-free runs made
+  bool sends_rest = true;  ///< false: a paced run whose output is wrong gets only a little more input, and is no proof
 
   /// Calls the Platform of this kind of time.
   Result<Bytes> platform(const WorldOrder& order, const WorldWork& work) const {

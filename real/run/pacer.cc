@@ -68,7 +68,7 @@ void Pacer::flow(Time deadline) {
   const std::vector<faults::LedgerEntry>& ledger = injector_.ledger();
   const bool has_started = !ledger.empty() && ledger.front().started;
   const Time first_until = has_started ? ledger.front().start + kFastFlow : Time::never();
-  const Time full_until = has_started ? last_change() + kFullFlow : Time::never();
+  const Time full_until = has_started ? last_change() + settings_.full_flow : Time::never();
   double speed = settings_.speed * kTrickle;
   if (settings_.first_speed != settings_.speed && site_.now() < first_until) {
     speed = settings_.first_speed;

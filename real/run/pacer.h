@@ -9,7 +9,7 @@
 
 namespace wavetank::real {
 
-/// For how long the input has its full rate after each change.
+/// For how long the input of a campaign has its full rate after each change.
 inline constexpr Duration kFullFlow = 3_s;
 /// The share of that rate at other times.
 inline constexpr double kTrickle = 0.15;
@@ -26,6 +26,7 @@ class Pacer {
     double first_speed = 1;  ///< until shortly after the first fault has started
     bool idle = false;       ///< no input flows until the workers are back
     Duration converge_within;
+    Duration full_flow = kFullFlow;
   };
 
   /// Begins now. The references must outlive it.

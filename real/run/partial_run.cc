@@ -43,12 +43,12 @@ std::string PartialRun::await_late_results() {
   return deployment_.judge(true).violation;
 }
 
-DataVerdict PartialRun::finish(Duration backoff) {
+DataVerdict PartialRun::finish(Duration backoff, double speed, bool sends_rest) {
   constexpr Duration kInputPoll = 200_ms;
   const Time backoff_ends = site_.now() + backoff;
-  deployment_.input().set_speed(1);
+  deployment_.input().set_speed(speed);
   site_.pause(kFullFlow);
-  while (!site_.setup.generated_input && !deployment_.input().is_exhausted()) site_.pause(kInputPoll);
+  while (sends_rest && !site_.setup.generated_input && !deployment_.input().is_exhausted()) site_.pause(kInputPoll);
   stop_input();
   return await_finish(deployment_,
                       {.healed = site_.now(),

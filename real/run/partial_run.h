@@ -22,8 +22,9 @@ class PartialRun {
   InterimVerdict settle(Time healed, Duration backoff);
   /// After settle(): waits for results that come later, and returns what is then wrong in the output, or "".
   std::string await_late_results();
-  /// Ends as an ordinary run does, because a missing result may only wait for more input or more time.
-  DataVerdict finish(Duration backoff);
+  /// Ends as an ordinary run does, because a missing result may only wait for more input or more time. The input
+  /// flows at `speed` for a moment, and with `sends_rest` until a sample has ended.
+  DataVerdict finish(Duration backoff, double speed = 1, bool sends_rest = true);
 
   /// With the reference output of the input that was sent.
   Record record_so_far();

@@ -81,6 +81,8 @@ RealOutcome run_real(const Experiment& experiment, uint64_t seed, const RealOpti
   RealOutcome outcome{judge(experiment, *record), std::move(*record), std::move(trace)};
   outcome.result.wall_time = scenarios::wall_clock() - began;
   if (outcome.result.real) outcome.result.real->minimal_environment = minimal.has_value();
+  if (outcome.trace.rewinds > 0)
+    outcome.result.caveats.push_back(fmt::format("The run was rewound {} times.", outcome.trace.rewinds));
   if (folder->empty()) return outcome;
   const std::string path = fmt::format("{}/{}{}", *folder, name, kRecordEnding);
   if (const Result<void> written = write_record(path, *outcome.record); !written)

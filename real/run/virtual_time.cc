@@ -39,6 +39,11 @@ void steady_environment(const WorldOrder& order) {
   for (const char* name : kShellVariables) ::unsetenv(name);
   ::setenv("JAVA_TOOL_OPTIONS",
            fmt::format("-XX:-UsePerfData {}", io::environment_variable("JAVA_TOOL_OPTIONS")).c_str(), 1);
+  // A branch serves too few requests for the default thresholds, so its broker would interpret nearly all of them.
+  constexpr const char* kEarlyCompilation =
+      "-XX:Tier3InvocationThreshold=30 -XX:Tier3MinInvocationThreshold=15 -XX:Tier3CompileThreshold=500 "
+      "-XX:Tier0InvokeNotifyFreqLog=4";
+  ::setenv("KAFKA_OPTS", fmt::format("{} {}", kEarlyCompilation, io::environment_variable("KAFKA_OPTS")).c_str(), 1);
   if (order.minimal == nullptr) ::setenv("PYTHONDONTWRITEBYTECODE", "1", 1);
 }
 
@@ -102,7 +107,6 @@ Bytes supervise_world(const Sandbox& outer, const WorldOrder& order, const World
     return encode(SupervisedReply());
   }
   if (!order.sandbox.folder.empty()) keep_run_folder(outer.folder);
-  if (outcome && options.rewind_period > 0_s) fmt::print(stderr, "The run was rewound {} times.\n", outcome->rewinds);
   const Result<Bytes> value = result_of_harness(outcome);
   if (!value) abandon(value.error().message, value.error().hint);
   return encode(SupervisedReply{std::string(value->text()), std::move(outcome->trace)});

@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "env/counted.h"
+#include "real/run/machines.h"
 #include "real/search/confirmation.h"
 #include "real/search/control_runs.h"
 #include "real/search/narrowing.h"
@@ -21,9 +22,18 @@ using State = scenarios::SearchedFault::State;
 
 constexpr size_t kParentsPerRound = 6;
 constexpr size_t kBranchesPerParent = 10;
+/// Fewer would mostly measure the starts.
+constexpr uint64_t kTimelinesOfEstimate = 15;
 constexpr Duration kBranchProgressPeriod = 30_s;
 
 std::string first_line_of(const std::string& text) { return text.substr(0, text.find('\n')); }
+
+/// A permanent fault counts with its start.
+Time last_end_of_fault(const Record& record, Time earliest) {
+  for (const faults::LedgerEntry& fault : record.faults.ledger)
+    if (fault.started) earliest = std::max(earliest, fault.ended ? fault.end : fault.start);
+  return earliest;
+}
 
 }  // namespace
 
@@ -59,7 +69,7 @@ void BranchSearch::tell_progress() {
   const size_t done = agenda_.standard_tried() + waiting;
   const size_t further = agenda_.further_tried() + tried_.size() - waiting;
   std::string text = context_.progress_text(done, further);
-  if (done < count && agenda_.trials().front().outage == 0_s) {
+  if (done < count && timelines_ >= kTimelinesOfEstimate && agenda_.trials().front().outage == 0_s) {
     const Duration each = (context_.elapsed() - began_) / static_cast<int64_t>(timelines_);
     text += context_.estimate_text(context_.elapsed() + each * static_cast<int64_t>(count - done));
   }
@@ -76,7 +86,10 @@ std::vector<size_t> BranchSearch::next_round() {
   for (size_t index = 0; index < agenda_.generated_count(); ++index)
     if (agenda_.outcome(index).state == State::kNotTried && agenda_.trials()[index].standard)
       agenda_.skip_if_pointless(index);
-  std::vector<size_t> round = untried([](const Trial& trial) { return trial.standard && trial.rank == kFirst; });
+  // A cluster that only a few faults need is started in one round only.
+  std::vector<size_t> round = untried([](const Trial& trial) {
+    return trial.standard && trial.rank == kFirst && !trial.shape.own_brokers && !has_disk_faults(trial.faults);
+  });
   if (round.empty()) round = untried([](const Trial& trial) { return trial.standard; });
   if (!round.empty() || !context_.options.combinations) return round;
   // A costly application first gets the generated trials that its standard set has left out.
@@ -147,13 +160,14 @@ void BranchSearch::take_run(size_t index, const BatchEntry& entry, RealOutcome r
     return context_.tell(fmt::format("Again with another seed: {} ({}).", trial.description, missed->reason));
   }
   // A pass counts only if input has followed the faults.
-  const Ending& ending = run.record->ending;
-  if (is_paced(context_.subject, trial) && ending.input_ended <= ending.healed && outcome.state != State::kFailed) {
+  const Time began = Time{} + start_of_faults(context_.subject, trial);
+  const Time healed = last_end_of_fault(*run.record, began);
+  const bool ran_dry = run.record->input.empty() || run.record->input.back().sent < healed;
+  if (is_paced(context_.subject, trial) && ran_dry && outcome.state != State::kFailed) {
     trial.alone = true;
     return;
   }
-  const Time began = Time{} + start_of_faults(context_.subject, trial);
-  outcome.length = std::min(ending.input_ended, ending.healed + context_.subject.profile.absence()) - began;
+  outcome.length = healed - began;
   outcome.orders = orders_in(*run.record, began);
   const bool has_passed = outcome.state == State::kPassed;
   tried_[index] = {std::move(outcome), has_passed ? std::nullopt : std::optional(std::move(run))};
@@ -174,11 +188,10 @@ std::string BranchSearch::trouble_without_faults(size_t index) {
   pipeline::PaceSpec& pace = pace_of(entry.scenario);
   pace = {.speed = pace.speed, .from = pace.from, .commit_period = pace.commit_period};
   const auto [control, is_new] = controls_.try_emplace(scenarios::write_scenario(entry.scenario));
-  const auto take = [&, &trouble = control->second](size_t /*entry*/, const RealOutcome& run) {
-    if (!run.record) trouble = first_line_of(run.result.trouble);
-    if (run.record && has_failed(run.result)) trouble = verdict_of_run(entry.scenario, run.result).reason;
-  };
-  if (is_new) RunBatch(context_, {entry}).run(take, [] { return true; });
+  if (!is_new) return control->second;
+  const RealOutcome run = run_fresh(context_, entry);
+  if (!run.record) control->second = first_line_of(run.result.trouble);
+  if (run.record && has_failed(run.result)) control->second = verdict_of_run(entry.scenario, run.result).reason;
   return control->second;
 }
 
@@ -240,11 +253,9 @@ void BranchSearch::note(TrialOutcome outcome) {
 void BranchSearch::settle_failure(size_t index, Tried tried) {
   const Trial& trial = agenda_.trials()[index];
   BatchEntry entry = entry_of(index);
-  entry.fresh = true;
   context_.tell(
       fmt::format("Candidate: {} ({}). Repeating it in a fresh run.", trial.description, tried.outcome.reason));
-  RealOutcome fresh;
-  RunBatch(context_, {entry}).run([&](size_t, RealOutcome run) { fresh = std::move(run); }, [] { return true; });
+  RealOutcome fresh = run_fresh(context_, entry);
   TrialOutcome outcome = tried.outcome;
   if (!fresh.record || !has_failed(fresh.result)) {
     outcome.state = State::kDoubtful;
@@ -266,7 +277,7 @@ void BranchSearch::settle_failure(size_t index, Tried tried) {
   context_.tell(fmt::format("Confirmed: {}.", trial.description));
   FoundFailure failure{std::move(entry.scenario), std::move(fresh.result), std::move(fresh.record), trial};
   if (!is_same) failure.run.caveats.emplace_back("The branch that found this failure differed from this fresh run.");
-  if (trial.outage == 0_s && goes_on()) timelines_ += narrow_failure(context_, failure);
+  if (trial.outage == 0_s && goes_on()) narrow_failure(context_, failure);
   context_.result.failures.push_back(std::move(failure));
 }
 

@@ -71,14 +71,13 @@ class Narrowing {
   Narrowing(SearchContext& context, FoundFailure& failure)
       : context_(context), failure_(failure), trial_(failure.trial) {}
 
-  uint64_t run() {
+  void run() {
     shrink();
     std::vector<std::string> sentences;
     if (!needed_.empty())
       sentences.push_back(fmt::format("It does not fail in this way without {}.", fmt::join(needed_, ", or without ")));
     if (const std::string window = move_last_fault(); !window.empty()) sentences.push_back(window);
     failure_.narrowness = fmt::format("{}", fmt::join(sentences, " "));
-    return timelines_;
   }
 
  private:
@@ -104,7 +103,7 @@ class Narrowing {
         variant.fails = true;
       variant.run = std::move(run);
     };
-    RunBatch(context_, std::move(entries)).run(take, [&] {
+    RunBatch(context_, std::move(entries), /*sends_rest=*/false).run(take, [&] {
       return scenarios::wall_clock() < context_.settings.deadline;
     });
     return variants;
@@ -112,9 +111,7 @@ class Narrowing {
 
   /// A smaller plan that fails is a branch too, so it replaces the failure only after a fresh run.
   bool adopt(const Trial& smaller, Variant variant) {
-    RealOutcome fresh;
-    RunBatch(context_, {{variant.scenario, failure_.run.seed, true}})
-        .run([&](size_t, RealOutcome run) { fresh = std::move(run); }, [] { return true; });
+    RealOutcome fresh = run_fresh(context_, {variant.scenario, failure_.run.seed});
     if (!fresh.record) return false;
     context_.add_controls(variant.scenario, smaller, fresh);
     if (!has_failed(fresh.result) || !fails_alike(fresh.result, failure_.run)) return false;
@@ -226,7 +223,7 @@ class Narrowing {
     }
     const std::vector<Variant> variants = try_all(trials);
     for (size_t i = 0; i < variants.size(); ++i) moments[i < own - first ? i : i + 1].fails = variants[i].fails;
-    return window_text(entry.id, entry.what, moments, own - first);
+    return window_text(entry.id, moments, own - first);
   }
 
   SearchContext& context_;
@@ -238,13 +235,12 @@ class Narrowing {
 
 }  // namespace
 
-uint64_t narrow_failure(SearchContext& context, FoundFailure& failure) {
+void narrow_failure(SearchContext& context, FoundFailure& failure) {
   context.tell("Branching around the failure: without each fault, and with the last one earlier and later.");
-  return Narrowing(context, failure).run();
+  Narrowing(context, failure).run();
 }
 
-std::string window_text(const std::string& fault, const std::string& node, const std::vector<TriedMoment>& moments,
-                        size_t own) {
+std::string window_text(const std::string& fault, const std::vector<TriedMoment>& moments, size_t own) {
   const auto judged = std::ranges::count_if(moments, [](const TriedMoment& each) { return each.fails.has_value(); });
   if (judged < 2) return {};
   size_t first = own;
@@ -253,9 +249,10 @@ std::string window_text(const std::string& fault, const std::string& node, const
   while (last + 1 < moments.size() && moments[last + 1].fails == true) ++last;
   const bool passes_before = first > 0 && moments[first - 1].fails == false;
   const bool passes_after = last + 1 < moments.size() && moments[last + 1].fails == false;
-  const std::string tried = fmt::format("The fault `{}` was tried before each of {} of {}, and fails at {}", fault,
-                                        quantity(static_cast<uint64_t>(judged), "neighbouring message"), node,
-                                        std::ranges::count(moments, std::optional(true), &TriedMoment::fails));
+  const auto failed = std::ranges::count(moments, std::optional(true), &TriedMoment::fails);
+  const std::string tried = fmt::format("The fault `{}` was tried before each of {} of its process, and fails at {}",
+                                        fault, quantity(static_cast<uint64_t>(judged), "neighbouring message"),
+                                        failed == judged ? "all of them" : std::to_string(failed));
   if (passes_before && passes_after)
     return fmt::format("{}. It fails if it comes between {} and {}, and passes just before and just after.", tried,
                        moments[first - 1].message, moments[last].message);

@@ -9,9 +9,8 @@
 
 namespace wavetank::real {
 
-/// Replaces the failure by that of a smaller plan, if there is one, and sets its `narrowness`. Returns the number of
-/// timelines that this took.
-uint64_t narrow_failure(SearchContext& context, FoundFailure& failure);
+/// Replaces the failure by that of a smaller plan, if there is one, and sets its `narrowness`.
+void narrow_failure(SearchContext& context, FoundFailure& failure);
 
 /// A moment to which a fault was moved: just before a message passes.
 struct TriedMoment {
@@ -19,9 +18,8 @@ struct TriedMoment {
   std::optional<bool> fails;  ///< nothing: the run had no verdict, or another failure
 };
 
-/// `moments` are consecutive messages of `node`, and the fault fails at the one with the index `own`. Returns a
-/// sentence, or "" if no other moment has a verdict.
-std::string window_text(const std::string& fault, const std::string& node, const std::vector<TriedMoment>& moments,
-                        size_t own);
+/// `moments` are consecutive messages of the process that the fault hits, and the fault fails at the one with the index
+/// `own`. Returns a sentence, or "" if no other moment has a verdict.
+std::string window_text(const std::string& fault, const std::vector<TriedMoment>& moments, size_t own);
 
 }  // namespace wavetank::real

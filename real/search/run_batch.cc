@@ -40,12 +40,14 @@ std::string beginning_of(const BatchEntry& entry, const SearchSettings& settings
 
 }  // namespace
 
-RunBatch::RunBatch(SearchContext& context, std::vector<BatchEntry> entries)
+RunBatch::RunBatch(SearchContext& context, std::vector<BatchEntry> entries, bool sends_rest)
     : context_(context),
+      options_(context.options),
       entries_(std::move(entries)),
       is_done_(entries_.size()),
       wanted_(entries_.size()),
       pool_({context.options.parallel_runs, kLongestJob}) {
+  options_.sends_rest = sends_rest;
   plan_jobs();
 }
 
@@ -54,10 +56,7 @@ RunBatch::RunBatch(SearchContext& context, std::vector<BatchEntry> entries)
 void RunBatch::plan_jobs() {
   std::map<std::string, std::vector<size_t>> groups;
   for (size_t entry = 0; entry < entries_.size(); ++entry)
-    if (entries_[entry].fresh)
-      waiting_.push_back({entry});
-    else
-      groups[beginning_of(entries_[entry], context_.settings)].push_back(entry);
+    groups[beginning_of(entries_[entry], context_.settings)].push_back(entry);
   const size_t fair_share = entries_.size() / context_.options.parallel_runs + 1;
   const size_t most = std::clamp(fair_share, kFewestEntriesOfPart, BranchedRun::kMostScenarios);
   for (const auto& [beginning, group] : groups) {
@@ -108,7 +107,7 @@ void RunBatch::start_job(std::vector<size_t> entries, const Take& take) {
     std::vector<const scenarios::Scenario*> scenarios;
     for (const size_t entry : job.entries) scenarios.push_back(&entries_[entry].scenario);
     job.branches.run(*context_.settings.experiment_of(*scenarios.front()), scenarios,
-                     entries_[job.entries.front()].seed, context_.options);
+                     entries_[job.entries.front()].seed, options_);
     return Bytes();
   });
 }
@@ -138,6 +137,7 @@ void RunBatch::take_endings(Job& job, const Take& take) {
         continue;
       }
       is_done_[index] = true;
+      ++context_.result.summary.timelines;
       take(index, judge_branch(*context_.settings.experiment_of(entries_[index].scenario), *ending.record));
     }
   }
@@ -175,6 +175,13 @@ void RunBatch::run(const Take& take, const std::function<bool()>& goes_on) {
     for (const scenarios::ChildEnding& ending : endings) end_job(ending, take);
   }
   pool_.kill_all();
+}
+
+RealOutcome run_fresh(SearchContext& context, const BatchEntry& entry) {
+  RealOutcome outcome;
+  RunBatch(context, {entry})
+      .run([&](size_t /*entry*/, RealOutcome run) { outcome = std::move(run); }, [] { return true; });
+  return outcome;
 }
 
 }  // namespace wavetank::real

@@ -14,7 +14,6 @@ namespace wavetank::real {
 struct BatchEntry {
   scenarios::Scenario scenario;
   uint64_t seed = 1;
-  bool fresh = false;  ///< it must not be a branch
 };
 
 /// The outcome of an entry is the same as a branch and as a fresh run. So it depends neither on the other entries nor
@@ -23,8 +22,8 @@ class RunBatch {
  public:
   using Take = std::function<void(size_t entry, RealOutcome outcome)>;
 
-  /// `context` must outlive it.
-  RunBatch(SearchContext& context, std::vector<BatchEntry> entries);
+  /// `context` must outlive it. `sends_rest` is as in RealOptions.
+  RunBatch(SearchContext& context, std::vector<BatchEntry> entries, bool sends_rest = true);
 
   /// Until each wanted entry has had its outcome, the search is interrupted, or `goes_on` returns false.
   void run(const Take& take, const std::function<bool()>& goes_on);
@@ -47,6 +46,7 @@ class RunBatch {
   bool is_open(size_t entry) const { return entry < wanted_ && !is_done_[entry]; }
 
   SearchContext& context_;
+  RealOptions options_;
   std::vector<BatchEntry> entries_;
   std::vector<bool> is_done_;
   size_t wanted_;
@@ -55,5 +55,8 @@ class RunBatch {
   uint64_t next_token_ = 0;
   scenarios::ProcessPool pool_;
 };
+
+/// Also after the deadline. The outcome has no record if the search is interrupted.
+RealOutcome run_fresh(SearchContext& context, const BatchEntry& entry);
 
 }  // namespace wavetank::real

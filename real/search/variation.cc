@@ -18,13 +18,15 @@ namespace {
 
 constexpr Duration kEndlessInput = 1800_s;
 constexpr Duration kLongestFastInput = 8_s;
-/// Records a second, of an input that a campaign must make last.
+/// Records a second, of an input that a campaign must make last, and of a paced one.
 constexpr double kSparingRate = 8;
 /// Likewise, of a generated input in a run with a long outage.
 constexpr double kOutageRate = 1;
 constexpr double kRecordsAfterOutage = 20;
 /// For how long at its full rate a sample must last in a branch, after the faults have begun.
 constexpr Duration kPacedInput = 30_s;
+/// What a JVM compiles before the snapshot, it need not compile in each branch.
+constexpr Duration kPacedWarmUp = 6_s;
 constexpr Duration kShortestBranchInput = 16_s;
 
 const Variations& variations_of(const scenarios::Scenario& scenario) {
@@ -52,6 +54,10 @@ Duration input_after_outage(const SearchSubject& subject, const Trial& trial) {
   const double records = subject.profile.rate * static_cast<double>(subject.scenario.system->duration() / 1_ms) / 1e3;
   return trial.outage / std::max<int64_t>(static_cast<int64_t>(records / kRecordsAfterOutage), 1) +
          subject.profile.absence() + (trial.faults.front().kind == "partition" ? kLongestRetransmission : 0_s);
+}
+
+Duration after_first_commit(const SearchSubject& subject, const Trial& trial) {
+  return trial.fresh ? 0_s : 1_s * (std::min(subject.profile.first_commit, 60_s) / 1_s + 2);
 }
 
 void add_trial(const Trial& trial, Duration start, scenarios::Scenario& scenario) {
@@ -107,7 +113,8 @@ CampaignScenario campaign_scenario(const SearchSubject& subject, ClusterShape sh
 }
 
 Duration start_of_faults(const SearchSubject& subject, const Trial& trial) {
-  return trial.fresh ? 0_s : 1_s * (std::min(subject.profile.first_commit, 60_s) / 1_s + 2);
+  const Duration start = after_first_commit(subject, trial);
+  return is_paced(subject, trial) && !trial.fresh ? std::max(start, kPacedWarmUp) : start;
 }
 
 bool is_paced(const SearchSubject& subject, const Trial& trial) {
@@ -126,11 +133,12 @@ scenarios::Scenario branch_scenario(const SearchSubject& subject, const Trial& t
   CampaignScenario made = campaign_scenario(subject, trial.shape);
   made.scenario.expect.exits = subject.scenario.expect.exits;
   const Duration lasts = start_of_faults(subject, {}) + kPacedInput;
-  const double speed =
-      std::min(made.speed, static_cast<double>(made.scenario.system->duration().ns) / static_cast<double>(lasts.ns));
+  const double lasting_speed = static_cast<double>(made.scenario.system->duration().ns) / static_cast<double>(lasts.ns);
+  const double usual_speed = std::min(made.speed, lasting_speed);
+  const double speed = made.endless ? std::min(1.0, kSparingRate / profile.usual_rate()) : usual_speed;
   pace_of(made.scenario) = {
       .speed = rounded_speed(speed),
-      .first_speed = trial.fast ? rounded_speed(speed * profile.high_rate() / profile.usual_rate()) : 0,
+      .first_speed = trial.fast ? rounded_speed(usual_speed * profile.high_rate() / profile.usual_rate()) : 0,
       .idle = trial.idle,
       .from = start_of_faults(subject, trial),
       .patience = trial.patience,
@@ -149,7 +157,7 @@ scenarios::Scenario scenario_with(const SearchSubject& subject, const Trial& tri
   if (trial.outage > 0_s) length += input_after_outage(subject, trial);
   // A back-off that doubles can wait as long again as the outage has lasted.
   scenario.expect.converge_within += trial.outage;
-  Duration start = start_of_faults(subject, trial);
+  Duration start = after_first_commit(subject, trial);
   Duration last_start;
   for (const faults::Fault& fault : trial.faults) last_start = std::max(last_start, fault.trigger.since);
   const Duration rest = 1_s * ((trial.fast ? std::min(length, last_start + kLongestFastInput) : length) / 1_s + 3);

@@ -42,7 +42,7 @@ struct CampaignScenario {
 };
 CampaignScenario campaign_scenario(const SearchSubject& subject, ClusterShape shape);
 
-/// When the trial begins in a run of its own, unless the input is too short for that.
+/// When the trial begins in its branch_scenario(), unless the input is too short for that.
 Duration start_of_faults(const SearchSubject& subject, const Trial& trial);
 /// Whether the input of its branch_scenario() follows its faults.
 bool is_paced(const SearchSubject& subject, const Trial& trial);

@@ -84,7 +84,6 @@ struct Kernel {
   Family family{*this};
   std::optional<int> harness_status;
   bool is_branch = false;  ///< this supervisor was forked for one branch
-  uint64_t rewinds = 0;
   /// The first change of a file that a snapshot cannot undo, as "java has written /tmp/state"; "": there was none.
   std::string changed_on_host;
   std::map<long, uint32_t> call_names;  ///< in `steps`

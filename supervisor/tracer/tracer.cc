@@ -247,7 +247,7 @@ int run_traced(Kernel& kernel, const std::function<int()>& harness, const CallHa
   const Duration period = kernel.options.rewind_period;
   for (Time next_rewind = Time{} + period; !kernel.harness_status;) {
     if (period > 0_s && kernel.timeline.now() >= next_rewind) {
-      kernel.rewinds += rewind_run(kernel) ? 1 : 0;
+      if (rewind_run(kernel)) kernel.steps.count_rewind();
       next_rewind = kernel.timeline.now() + period;
     }
     tracer.take_turn(kernel.scheduler.next());

@@ -5,7 +5,8 @@ then. A search with --quick that finds no failure runs to its end. The time incl
 
 Each result stays in the output folder, with its report and the run record of its failure, so a second call goes on
 where the first one ended. Each set of options has its own folder there. The CPU time and the number of clusters are
-those of the whole machine, which must otherwise be idle, so --side-by-side leaves these columns empty.
+those of the whole machine, which must otherwise be idle, so --side-by-side leaves these columns empty. With --cgroup,
+each test gets a control group, and the CPU time is that of its own processes. `search_cpu_s` omits the fault-free runs.
 
 Options for `wavetank test` follow `--`:
 
@@ -21,12 +22,14 @@ import re
 import signal
 import subprocess
 import sys
+import tempfile
 import time
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
+SEARCHING = "Searching. "
 CONFIRMED = "Confirmed: "
 SET_COMPLETE = "The standard set is complete"
 Json = dict[str, Any]
@@ -37,6 +40,7 @@ class Observation:
     """A test until its first milestone, or else until its end."""
     seconds: float
     cpu_seconds: float
+    search_cpu_seconds: float
     clusters: int
     reached_milestone: bool
 
@@ -44,6 +48,10 @@ class Observation:
 def busy_seconds() -> float:
     user, nice, system, _, _, interrupts, soft = map(int, Path("/proc/stat").read_text().split()[1:8])
     return (user + nice + system + interrupts + soft) / os.sysconf("SC_CLK_TCK")
+
+
+def group_seconds(group: Path) -> float:
+    return int((group / "cpu.stat").read_text().split()[1]) / 1e6
 
 
 def running_clusters() -> set[bytes]:
@@ -57,9 +65,15 @@ def running_clusters() -> set[bytes]:
     return folders
 
 
-def observe(command: list[str], log: Path, milestones: list[str]) -> Observation:
+def observe(command: list[str], log: Path, milestones: list[str], group: Path | None) -> Observation:
     """Runs the command, interrupts it once it prints a milestone, and waits for its exit."""
-    began, busy = time.monotonic(), busy_seconds()
+    def cpu_seconds() -> float:
+        return group_seconds(group) if group else busy_seconds()
+
+    if group:
+        command = ["sh", "-c", 'echo $$ > "$0/cgroup.procs" && exec "$@"', str(group), *command]
+    began, at_start = time.monotonic(), cpu_seconds()
+    at_search = at_start
     clusters: set[bytes] = set()
     reached = False
     with log.open("w") as output, subprocess.Popen(command, stdout=output, stderr=output) as process:
@@ -67,8 +81,13 @@ def observe(command: list[str], log: Path, milestones: list[str]) -> Observation
             clusters |= running_clusters()
             with contextlib.suppress(subprocess.TimeoutExpired):
                 process.wait(timeout=1)
-            reached = any(text in log.read_text(errors="replace") for text in milestones)
-        observation = Observation(time.monotonic() - began, busy_seconds() - busy, len(clusters), reached)
+            printed = log.read_text(errors="replace")
+            reached = any(text in printed for text in milestones)
+            if SEARCHING not in printed:
+                at_search = cpu_seconds()
+        at_end = cpu_seconds()
+        observation = Observation(time.monotonic() - began, at_end - at_start, at_end - at_search, len(clusters),
+                                  reached)
         process.send_signal(signal.SIGINT)
     return observation
 
@@ -87,7 +106,11 @@ def measure(options: argparse.Namespace, scenario: Path, folder: Path) -> Json:
     report.unlink(missing_ok=True)
     command = [options.program, "test", str(scenario), *options.test, "--failures", str(folder), "--json", str(report)]
     milestones = [CONFIRMED] if "--quick" in options.test else [CONFIRMED, SET_COMPLETE]
-    seen = observe(command, folder / "report.txt", milestones)
+    group = Path(tempfile.mkdtemp(prefix="wavetank-", dir=options.cgroup)) if options.cgroup else None
+    seen = observe(command, folder / "report.txt", milestones, group)
+    if group:
+        with contextlib.suppress(OSError):  # a process may not have ended yet
+            group.rmdir()
     results: Json = json.loads(report.read_text()) if report.exists() else {"verdict": "no result", "runs": []}
     search = (results.get("real_searches") or [{}])[0]
     faults = search.get("faults", [])
@@ -103,7 +126,9 @@ def measure(options: argparse.Namespace, scenario: Path, folder: Path) -> Json:
         "runs": search.get("runs", 0),
         "clusters": seen.clusters if alone else "",
         "seconds": round(seen.seconds),
-        "cpu_s": round(seen.cpu_seconds) if alone else "",
+        "cpu_s": round(seen.cpu_seconds) if alone or group else "",
+        "search_cpu_s": round(seen.search_cpu_seconds) if alone or group else "",
+        "timelines": search.get("timelines") or "",
         "quick": "yes" if search.get("quick") else "no",
         "whole_set": search.get("whole_set") or "",
         "fault": "; ".join(fault["description"] for fault in faults if fault["state"] == "failed"),
@@ -139,6 +164,7 @@ def parse_options(words: list[str]) -> argparse.Namespace:
     parser.add_argument("scenarios", type=Path, nargs="+")
     parser.add_argument("--budget", default="10min", help="of each search (default: %(default)s)")
     parser.add_argument("--side-by-side", type=int, default=1, metavar="N", help="test N scenarios at once")
+    parser.add_argument("--cgroup", type=Path, metavar="FOLDER", help="of cgroup v2, in which you may create groups")
     end = words.index("--") if "--" in words else len(words)
     options = parser.parse_args(words[:end])
     options.test = words[end + 1:]

@@ -1,6 +1,7 @@
 """Measures `--deterministic` against its goals. `./dev real --deterministic` builds what it needs.
 
 digests   each client, and the example with PostgreSQL and HTTP, three times under a kill
+rewinds   the same cases, replaced by their own snapshot every 500 ms
 failures  the clients' failure.yaml and further bugs, until the first failing seed, which is replayed twice
 correct   the standard set on a correct consumer
 cpu       one run in virtual time and in wall time, for a client in each language
@@ -99,7 +100,7 @@ class Case:
     def folder(self) -> Path:
         return self.options.output / self.row / self.name
 
-    def wavetank(self, step: str, *arguments: str | Path) -> dict:
+    def wavetank(self, step: str, *arguments: str | Path, rewind: str = "") -> dict:
         folder, options = self.folder / step, self.options
         if not stored(folder) and not options.table and not INTERRUPTED.is_set():
             shutil.rmtree(folder, ignore_errors=True)
@@ -109,6 +110,7 @@ class Case:
             env = {name: value for name, value in os.environ.items()
                    if name in ("PATH", "HOME", "PYTHONPATH") or name.startswith(("KAFKA_", "JAVA_", "WAVETANK_"))}
             env["PYTHONDONTWRITEBYTECODE"] = "1"
+            env["WAVETANK_REWIND"] = rewind
             if own.exists():
                 env |= {"PYTHONPATH": str(own), "NODE_PATH": str(own / "node_modules")}
             command = [options.program, *arguments, "--json", folder / "results.json", "--failures", folder,
@@ -141,11 +143,23 @@ def replays(results: dict) -> int:
     return re.split(r"(?m)^real run: ", results["text"])[-1].count("replaying the run")
 
 
-def digests(case: Case) -> tuple[bool, str]:
+def kill_command(case: Case) -> tuple:
     command = ("test", case.scenario, "--deterministic", "--set", KILL)
     if case.scenario.parents[1].name == "clients":  # their input is sized for a search
         command += ("--set", "inputs.orders.records=60", "--set", "inputs.orders.rate=10/s")
-    results = case.wavetank("kill", *command, "--check-determinism", "100%")
+    return command
+
+
+def rewinds(case: Case) -> tuple[bool, str]:
+    command = (*kill_command(case), "--reference", case.folder / "reference")
+    fresh = faulty_runs(case.wavetank("fresh", *command))[0]
+    rewound = faulty_runs(case.wavetank("rewound", *command, rewind="500ms"))[0]
+    count = sum(map(int, re.findall(r"rewound (\d+) times", " ".join(rewound["caveats"]))))
+    return count > 0 and rewound["digest"] == fresh["digest"], f"{fresh['digest']}; {rewound['digest']} with {count}"
+
+
+def digests(case: Case) -> tuple[bool, str]:
+    results = case.wavetank("kill", *kill_command(case), "--check-determinism", "100%")
     run = faulty_runs(results)[0]
     if not run["real"]["exact"]:
         return False, "a replay differed"
@@ -194,6 +208,7 @@ def outage(case: Case) -> tuple[bool, str]:
 
 
 ROWS = {"digests": (digests, "the same digest in 3 of 3 runs"),
+        "rewinds": (rewinds, "the digest of the fresh run"),
         "failures": (failures, "20 of 22 fail, and repeat twice"),
         "correct": (correct, "no failure in the standard set"),
         "cpu": (cpu, "at most 1.5 times the CPU time"),
@@ -206,6 +221,7 @@ def all_cases(options: argparse.Namespace) -> list[Case]:
     files = {"digests": [*sorted(clients.glob("*/scenario.yaml")), shop],
              "failures": sorted(clients.glob("*/failure.yaml")), "correct": [go], "outage": [go],
              "cpu": [clients / name / "scenario.yaml" for name in ("franz-go", "java", "kafkajs", "confluent-kafka")]}
+    files["rewinds"] = files["digests"]
     listed = []
     for number, line in enumerate(options.bugs.read_text().splitlines() if options.bugs else [], 1):
         match line.partition("#")[0].split():
@@ -235,7 +251,7 @@ def measure(case: Case) -> tuple[bool | None, str]:
 
 
 def measure_row(row: str, cases: list[Case], jobs: int) -> list[tuple[bool | None, str]]:
-    with futures.ThreadPoolExecutor(jobs if row in ("digests", "failures") else 1) as pool:
+    with futures.ThreadPoolExecutor(jobs if row in ("digests", "rewinds", "failures") else 1) as pool:
         pending = started = [pool.submit(measure, case) for case in cases]
         while pending:
             # Digests must repeat on a busy machine, so this loop spins beside the last case.

@@ -47,6 +47,6 @@ int main(int argc, char** argv) {
   using namespace wavetank;
   cli::use_real_options({.kafka = {.version = "stand-in"},
                          .platforms = {real::stand_in::in_memory, real::stand_in::in_memory},
-                         .combinations = false});
+                         .combinations = std::getenv("STAND_IN_COMBINES") != nullptr});
   return cli::run_program(cli::built_in_program(), argc, argv);
 }

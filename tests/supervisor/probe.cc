@@ -94,7 +94,7 @@ Observed as_harness(const Probe& probe, const Options& options) {
   return in_namespaces([&] {
     core.bind_process();
     const Result<Outcome> outcome = supervise([&] { return probe(), 0; }, options);
-    return outcome ? Observed{{}, outcome->status == 0 ? "" : "crashed", outcome->trace, outcome->rewinds}
+    return outcome ? Observed{{}, outcome->status == 0 ? "" : "crashed", outcome->trace}
                    : Observed{{}, outcome.error().message};
   });
 }

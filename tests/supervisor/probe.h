@@ -18,9 +18,8 @@ struct Observed {
   std::string notes;
   std::string error;
   Trace trace;
-  uint64_t rewinds = 0;
 };
-BOOST_DESCRIBE_STRUCT(Observed, (), (notes, error, trace, rewinds))
+BOOST_DESCRIBE_STRUCT(Observed, (), (notes, error, trace))
 
 Observed on_real_kernel(const Probe& probe);
 /// The probe is the harness, so it may configure the network.

@@ -177,7 +177,7 @@ TEST_F(Supervised, a_run_that_is_rewound_every_millisecond_is_the_same_run) {
       EXPECT_EQ(fresh.error + rewound.error + first_difference(fresh.trace, rewound.trace), "");
       EXPECT_EQ(rewound.notes, fresh.notes);
       EXPECT_EQ(fresh.notes.find("crashed"), std::string::npos) << fresh.notes;
-      EXPECT_GT(rewound.rewinds, 0U) << fresh.notes;
+      EXPECT_GT(rewound.trace.rewinds, 0U) << fresh.notes;
     }
 }
 
