@@ -170,7 +170,7 @@ real_flink() {
   python3 -B tests/real/flink_jobs.py build/release/wavetank "$@"
 }
 
-# Two scenarios on a real Kafka. They cover what the stand-in of `./dev test` replaces: the sandbox, the sockets and the clients.
+# Three tests on a real Kafka. They cover what the stand-in of `./dev test` replaces: the sandbox, the sockets and the clients.
 real_short() {
   # shellcheck disable=SC2154 # ./dev sets packages
   need "${packages[@]}" && with_kafka && with_python_clients || return
@@ -178,7 +178,9 @@ real_short() {
   step "a kill, on a real Kafka" python3 -B tests/real/kafka_test.py build/release/wavetank \
     KafkaTest.test_a_kill_within_a_transaction_loses_and_duplicates_nothing || return 1
   step "the README's failure and its replay, in virtual time" python3 -B tests/real/kafka_test.py build/release/wavetank \
-    KafkaTest.test_the_failure_of_the_readme_is_exact_and_replays
+    KafkaTest.test_the_failure_of_the_readme_is_exact_and_replays || return 1
+  step "a search that branches" python3 -B tests/real/kafka_test.py build/release/wavetank \
+    KafkaTest.test_a_search_in_virtual_time_branches_and_its_failure_is_that_of_a_fresh_run
 }
 
 real_power() {

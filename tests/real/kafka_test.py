@@ -112,6 +112,20 @@ class KafkaTest(unittest.TestCase):
         self.assertIn(run["digest"], replay.stdout)
         self.assertIn("exactly the run that the reproducer recorded", " ".join(replay.stdout.split()))
 
+    def test_a_search_in_virtual_time_branches_and_its_failure_is_that_of_a_fresh_run(self):
+        """`./dev ci` runs this one too."""
+        check = subprocess.run([PROGRAM, "test", "--check", "--deterministic"], capture_output=True, check=False)
+        if check.returncode != 0:
+            self.skipTest(check.stderr)
+        self.wavetank(1, ["real.worker.command=[python3, app.py, --commit-first]", "real.verify.by=id", "faults=[]",
+                          "workload.duration=3s", "real.time=virtual"], "--quick", command="explore")
+        results = json.loads((self.folder / "run.json").read_text())
+        search, run = results["real_searches"][0], results["runs"][-1]
+        self.assertGreater(search["timelines"], search["runs"], search["limits"])
+        self.assertEqual((run["real"]["cause"]["pattern"], run["real"]["exact"]), ("early-commit", True))
+        self.assertIn("The fault `kill`", run["real"]["cause"]["story"])
+        self.assertNotIn("differed from this fresh run", " ".join(run["caveats"]))
+
     def application(self, code, budget, *options):
         (self.folder / "orders.jsonl").write_text('{"id":"a","key":1,"value":2,"time":3}\n')
         done = subprocess.run([PROGRAM, "test", "--input", "orders=orders.jsonl", "--records", "100", "--unique", "id",
