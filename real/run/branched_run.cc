@@ -66,8 +66,10 @@ void BranchedRun::report(const Result<Record>& record) const {
     ending.record = *record;
   } else {
     ending.error = record.error().message;
-    ending.hint = record.error().hint;
+    ending.hint = record.error().code == ErrorCode::kInputOutput ? kNoVerdict : record.error().hint;
   }
+  // A branch that has changed the host refuses those after it, which have not noted their groups.
+  if (ending.error.starts_with(supervisor::kNoSnapshot)) ending.groups.emplace_back();
   // Without an ending, the scenarios get runs of their own.
   if (!ending.groups.empty()) std::ignore = endings_.add_text(0, std::string(encode(ending).text()));
 }
@@ -107,7 +109,7 @@ std::vector<BranchedRun::Ending> BranchedRun::take_endings() {
     Ending& ending =
         endings.emplace_back(Ending{{}, tl::unexpected(Error{ErrorCode::kInvalid, stored->error, stored->hint})});
     if (stored->record) ending.record = std::move(*stored->record);
-    // The groups are noted only while a snapshot is taken, and a restore that fails has not noted its own yet.
+    // Several groups are noted only while a snapshot is taken or restored.
     if (stored->groups.size() > 1 || stored->error.starts_with(supervisor::kNoSnapshot))
       ending.refused = std::move(stored->groups);
     else

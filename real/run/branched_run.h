@@ -12,6 +12,9 @@
 
 namespace wavetank::real {
 
+/// Is in the hint of each error that the application has not caused.
+inline constexpr const char* kNoVerdict = "This is no verdict on the application.";
+
 /// The process that creates it reads the endings, while one that it forks makes the run.
 class BranchedRun {
  public:

@@ -151,11 +151,16 @@ class Driver {
     const double speed = as_speed(setup_.pace.speed);
     input_.set_speed(speed);
     step_until([](const RunPlan& plan) { return Time{} + plan.pace.from; });
-    const auto [first_speed, idle] =
-        plans_.agree([](const RunPlan& plan) { return std::pair(as_speed(plan.pace.first_speed), plan.pace.idle); });
+    const auto [first_speed, idle, has_faults] = plans_.agree([](const RunPlan& plan) {
+      return std::tuple(as_speed(plan.pace.first_speed), plan.pace.idle, !plan.faults.faults.empty());
+    });
     Pacer pacer(deployment_, *injector_,
-                {speed, first_speed > 0 ? first_speed : speed, idle, experiment_.scenario().expect.converge_within,
-                 kPacedFullFlow});
+                {.speed = speed,
+                 .first_speed = first_speed > 0 ? first_speed : speed,
+                 .idle = idle,
+                 .converge_within = experiment_.scenario().expect.converge_within,
+                 .full_flow = kPacedFullFlow,
+                 .has_faults = has_faults});
     step_until(
         [&](const RunPlan& plan) {
           return pacer.end_of_injection(plan.faults, plans_.ledger_of(plan), plan.pace.patience);

@@ -33,13 +33,15 @@ Pacer::Pacer(Deployment& deployment, const faults::Injector& injector, Settings 
       settings_(settings),
       began_(site_.now()) {}
 
-/// Of a fault, a process or a group.
-Time Pacer::last_change() const {
-  Time last = std::max(began_, site_.activity().last_change());
+Time Pacer::last_fault_change() const {
+  Time last = began_;
   for (const faults::LedgerEntry& fault : injector_.ledger())
     last = std::max({last, fault.started ? fault.start : last, fault.ended ? fault.end : last});
   return last;
 }
+
+/// Of a fault, a process or a group.
+Time Pacer::last_change() const { return std::max(last_fault_change(), site_.activity().last_change()); }
 
 bool Pacer::are_workers_back(Time since) const {
   return !absent_worker(site_.activity(), {}, {since, site_.now()}).has_value();
@@ -52,6 +54,8 @@ bool Pacer::takes_requests() const {
 
 std::optional<Time> Pacer::end_of_injection(const faults::FaultPlan& plan,
                                             const std::vector<faults::LedgerEntry>& ledger, Duration patience) const {
+  const auto until = [&](Time end) { return site_.now() < end ? std::optional(end) : std::nullopt; };
+  if (!settings_.has_faults) return until(began_ + patience);
   Time changed = Time::never();
   for (size_t i = 0; i < ledger.size(); ++i) {
     const faults::Fault& fault = plan.faults[i];
@@ -60,14 +64,17 @@ std::optional<Time> Pacer::end_of_injection(const faults::FaultPlan& plan,
     if (!ledger[i].started) changed = last_change();
   }
   if (changed == Time::never()) return std::nullopt;
-  const Time end = changed + (are_workers_back(changed) ? patience : settings_.converge_within);
-  return site_.now() < end ? std::optional(end) : std::nullopt;
+  // An application that keeps exiting never stops changing.
+  const Time latest = last_fault_change() + 2 * settings_.converge_within + patience;
+  return until(std::min(latest, changed + (are_workers_back(changed) ? patience : settings_.converge_within)));
 }
 
 void Pacer::flow(Time deadline) {
   const std::vector<faults::LedgerEntry>& ledger = injector_.ledger();
-  const bool has_started = !ledger.empty() && ledger.front().started;
-  const Time first_until = has_started ? ledger.front().start + kFastFlow : Time::never();
+  Time started = settings_.has_faults ? Time::never() : began_;
+  if (!ledger.empty() && ledger.front().started) started = ledger.front().start;
+  const bool has_started = started != Time::never();
+  const Time first_until = has_started ? started + kFastFlow : Time::never();
   const Time full_until = has_started ? last_change() + settings_.full_flow : Time::never();
   double speed = settings_.speed * kTrickle;
   if (settings_.first_speed != settings_.speed && site_.now() < first_until) {

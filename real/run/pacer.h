@@ -27,6 +27,7 @@ class Pacer {
     bool idle = false;       ///< no input flows until the workers are back
     Duration converge_within;
     Duration full_flow = kFullFlow;
+    bool has_faults = true;  ///< false: the input flows as if one fault began now and lasted for the `patience`
   };
 
   /// Begins now. The references must outlive it.
@@ -43,6 +44,7 @@ class Pacer {
   void recover(Time healed, Duration longest_idle);
 
  private:
+  Time last_fault_change() const;
   Time last_change() const;
   bool are_workers_back(Time since) const;
   bool takes_requests() const;

@@ -9,6 +9,7 @@
 #include "env/check.h"
 #include "io/programs.h"
 #include "real/host/virtual_network.h"
+#include "real/run/branched_run.h"
 #include "real/run/machines.h"
 #include "real/run/minimal_environment.h"
 #include "real/run/virtual_date.h"
@@ -71,7 +72,7 @@ Duration take_rewind_period() {
 Result<Bytes> result_of_harness(const Result<supervisor::Outcome>& outcome) {
   if (outcome) return take_sandbox_result();
   return tl::unexpected(Error{ErrorCode::kInvalid, outcome.error().message,
-                              "This is no verdict on the application. Test it without --deterministic."});
+                              fmt::format("{} Test it without --deterministic.", kNoVerdict)});
 }
 
 Bytes supervise_world(const Sandbox& outer, const WorldOrder& order, const WorldWork& work) {

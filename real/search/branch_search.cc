@@ -11,6 +11,7 @@
 #include "real/search/confirmation.h"
 #include "real/search/control_runs.h"
 #include "real/search/narrowing.h"
+#include "real/search/trial_maker.h"
 #include "real/search/trial_verdict.h"
 #include "scenarios/text/reader.h"
 #include "scenarios/unconfirmed.h"
@@ -27,6 +28,10 @@ constexpr uint64_t kTimelinesOfEstimate = 15;
 constexpr Duration kBranchProgressPeriod = 30_s;
 
 std::string first_line_of(const std::string& text) { return text.substr(0, text.find('\n')); }
+
+bool is_own_shape(ClusterShape shape, const Profile& profile) {
+  return shape.workers == profile.workers && shape.brokers == profile.brokers;
+}
 
 /// A permanent fault counts with its start.
 Time last_end_of_fault(const Record& record, Time earliest) {
@@ -142,7 +147,7 @@ void BranchSearch::try_round(std::vector<size_t> round) {
       return is_settled;
     });
   }
-  tried_.clear();
+  forget_unsettled();
 }
 
 void BranchSearch::take_run(size_t index, const BatchEntry& entry, RealOutcome run) {
@@ -165,6 +170,7 @@ void BranchSearch::take_run(size_t index, const BatchEntry& entry, RealOutcome r
   const bool ran_dry = run.record->input.empty() || run.record->input.back().sent < healed;
   if (is_paced(context_.subject, trial) && ran_dry && outcome.state != State::kFailed) {
     trial.alone = true;
+    ran_dry_.push_back(index);
     return;
   }
   outcome.length = healed - began;
@@ -173,70 +179,93 @@ void BranchSearch::take_run(size_t index, const BatchEntry& entry, RealOutcome r
   tried_[index] = {std::move(outcome), has_passed ? std::nullopt : std::optional(std::move(run))};
 }
 
-/// The fault-free runs had the scenario's own cluster and input, so a trial with others needs its own. Returns "" if
-/// that passes.
-std::string BranchSearch::trouble_without_faults(size_t index) {
+/// The fault-free runs had the scenario's own cluster and input, so a trial with others needs a run without its faults.
+/// A paced input trickles or pauses in it for as long as it may have done under them.
+BranchSearch::Control BranchSearch::control_of(const Trial& trial, const TrialOutcome& outcome) {
   const SearchSubject& subject = context_.subject;
-  const Trial& trial = agenda_.trials()[index];
-  const bool is_own_shape =
-      trial.shape.workers == subject.profile.workers && trial.shape.brokers == subject.profile.brokers;
-  if (trial.outage > 0_s || (is_own_shape && !is_paced(subject, trial))) return {};
-  BatchEntry entry = entry_of(index);
+  if (trial.outage > 0_s || (is_own_shape(trial.shape, subject.profile) && !is_paced(subject, trial))) return {};
+  BatchEntry entry{branch_scenario(subject, trial), context_.settings.seed};
   entry.scenario.name = subject.scenario.name;
   entry.scenario.summary.clear();
   entry.scenario.faults = {};
-  pipeline::PaceSpec& pace = pace_of(entry.scenario);
-  pace = {.speed = pace.speed, .from = pace.from, .commit_period = pace.commit_period};
-  const auto [control, is_new] = controls_.try_emplace(scenarios::write_scenario(entry.scenario));
-  if (!is_new) return control->second;
+  if (is_paced(subject, trial))
+    pace_of(entry.scenario).patience = whole_seconds(outcome.length + subject.profile.absence());
+  const auto [known, is_new] = controls_.try_emplace(scenarios::write_scenario(entry.scenario));
+  Control& control = known->second;
+  if (!is_new) return control;
   const RealOutcome run = run_fresh(context_, entry);
-  if (!run.record) control->second = first_line_of(run.result.trouble);
-  if (run.record && has_failed(run.result)) control->second = verdict_of_run(entry.scenario, run.result).reason;
-  return control->second;
+  if (run.record && has_failed(run.result)) control.trouble = verdict_of_run(entry.scenario, run.result).reason;
+  if (!run.record) control.trouble = first_line_of(run.result.trouble);
+  control.is_judged =
+      run.record || (!context_.is_interrupted() && run.result.trouble.find(kNoVerdict) == std::string::npos);
+  return control;
+}
+
+/// What the runs of later trials have decided depends on how far each had got by now.
+void BranchSearch::forget_unsettled() {
+  tried_.clear();
+  further_seeds_.clear();
+  for (const size_t index : std::exchange(ran_dry_, {})) agenda_.trial(index).alone = false;
 }
 
 /// For a trial whose run fails without its faults too. Returns whether it is to be tried in another way.
-bool BranchSearch::takes_other_shape(size_t index, const std::string& trouble) {
-  Trial& trial = agenda_.trial(index);
+bool BranchSearch::tries_otherwise(const Tried& tried, const std::string& trouble) {
   SearchSubject& subject = context_.subject;
-  const bool is_own = trial.shape.workers == subject.profile.workers && trial.shape.brokers == subject.profile.brokers;
-  if (is_own && std::exchange(subject.divisible, false)) {
+  const ClusterShape shape = agenda_.trials()[tried.outcome.trial].shape;
+  if (broken_.contains(shape)) return false;
+  Trial in_own_shape = agenda_.trials()[tried.outcome.trial];
+  in_own_shape.shape = {subject.profile.workers, subject.profile.brokers};
+  forget_unsettled();
+  if (is_paced(subject, in_own_shape) &&
+      (is_own_shape(shape, subject.profile) || !control_of(in_own_shape, tried.outcome).trouble.empty())) {
+    subject.divisible = false;
     context_.result.summary.limits.push_back(
         fmt::format("Each fault got the whole input, because with a pause in the input, {}.", trouble));
-    tried_.clear();  // or else the search would depend on which of the later trials had been tried by now
     return true;
   }
-  if (broken_.try_emplace(trial.shape, trouble).second) context_.note_broken_shape(trial.shape, trouble);
-  std::erase_if(tried_, [&](const auto& each) { return agenda_.trials()[each.first].shape == trial.shape; });
-  if (trial.shape.brokers >= subject.profile.brokers) return false;
-  const ClusterShape reduced = trial.shape;
+  broken_[shape] = trouble;
+  context_.note_broken_shape(shape, trouble);
+  if (shape.brokers >= subject.profile.brokers) return false;
   for (size_t other = 0; other < agenda_.trials().size(); ++other)
-    if (agenda_.trials()[other].shape == reduced) agenda_.trial(other).shape.brokers = subject.profile.brokers;
+    if (agenda_.trials()[other].shape == shape) agenda_.trial(other).shape.brokers = subject.profile.brokers;
   return true;
 }
 
 /// Returns false if the trial must be tried again.
 bool BranchSearch::settle(size_t index) {
   Tried tried = std::move(tried_.extract(index).mapped());
-  const ClusterShape shape = agenda_.trials()[index].shape;
+  const Trial& trial = agenda_.trials()[index];
   const State state = tried.outcome.state;
   if (state == State::kNotTried) {
     agenda_.excuse(index, kNeedsPauses);
     return true;
   }
-  const bool is_suspect = state == State::kFailed || (tried.run && !tried.run->record);
-  std::string trouble = broken_.contains(shape) ? broken_.at(shape) : "";
-  if (trouble.empty() && is_suspect) trouble = trouble_without_faults(index);
-  if (!trouble.empty()) {
-    if (takes_other_shape(index, trouble)) return false;
-    context_.conclude_broken_shape(index, trouble);
-    agenda_.find_substitute(index);
+  Control control;
+  if (broken_.contains(trial.shape))
+    control.trouble = broken_.at(trial.shape);
+  else if (state == State::kFailed || (tried.run && !tried.run->record))
+    control = control_of(trial, tried.outcome);
+  if (!control.is_judged && state == State::kFailed) {
+    leave_unconfirmed(std::move(tried), "the run without the fault had no verdict: " + control.trouble);
+  } else if (control.is_judged && !control.trouble.empty()) {
+    if (tries_otherwise(tried, control.trouble)) return false;
+    context_.conclude_broken_shape(index, control.trouble);
+    if (index < agenda_.generated_count()) agenda_.find_substitute(index);
   } else if (state == State::kFailed) {
     settle_failure(index, std::move(tried));
   } else {
     note(std::move(tried.outcome));
   }
   return true;
+}
+
+void BranchSearch::leave_unconfirmed(Tried tried, const std::string& reason) {
+  TrialOutcome& outcome = tried.outcome;
+  outcome.state = State::kDoubtful;
+  outcome.reason = fmt::format("{} ({}), and {}", scenarios::kFailedOnce, outcome.reason,
+                               context_.is_interrupted() ? "the search ended before that was confirmed" : reason);
+  context_.result.unconfirmed.push_back(std::move(*tried.run->record));
+  note(std::move(outcome));
 }
 
 void BranchSearch::note(TrialOutcome outcome) {
@@ -257,14 +286,8 @@ void BranchSearch::settle_failure(size_t index, Tried tried) {
       fmt::format("Candidate: {} ({}). Repeating it in a fresh run.", trial.description, tried.outcome.reason));
   RealOutcome fresh = run_fresh(context_, entry);
   TrialOutcome outcome = tried.outcome;
-  if (!fresh.record || !has_failed(fresh.result)) {
-    outcome.state = State::kDoubtful;
-    outcome.reason = fmt::format("{} ({}), and {}", scenarios::kFailedOnce, outcome.reason,
-                                 context_.is_interrupted() ? "the search ended before that was confirmed"
-                                                           : "then did not fail in a fresh run with the same seed");
-    context_.result.unconfirmed.push_back(std::move(*tried.run->record));
-    return note(std::move(outcome));
-  }
+  if (!fresh.record || !has_failed(fresh.result))
+    return leave_unconfirmed(std::move(tried), "then did not fail in a fresh run with the same seed");
   const bool is_same = fresh.record->header.digest == tried.run->record->header.digest;
   context_.add_controls(entry.scenario, trial, fresh);
   judge_single_run(entry.scenario, trial, fresh, outcome);

@@ -26,6 +26,12 @@ class BranchSearch {
     std::optional<RealOutcome> run = {};  ///< unless it has passed
   };
 
+  /// Of a run without the faults of a trial.
+  struct Control {
+    std::string trouble;    ///< "": it has passed, or is not needed
+    bool is_judged = true;  ///< false: the trouble is not the application's
+  };
+
   bool has_enough() const { return found_ >= context_.settings.max_fail; }
   bool goes_on();
   void tell_progress();
@@ -34,17 +40,20 @@ class BranchSearch {
   BatchEntry entry_of(size_t index) const;
   void take_run(size_t index, const BatchEntry& entry, RealOutcome run);
   bool settle(size_t index);
-  bool takes_other_shape(size_t index, const std::string& trouble);
-  std::string trouble_without_faults(size_t index);
+  Control control_of(const Trial& trial, const TrialOutcome& outcome);
+  void forget_unsettled();
+  bool tries_otherwise(const Tried& tried, const std::string& trouble);
+  void leave_unconfirmed(Tried tried, const std::string& reason);
   void settle_failure(size_t index, Tried tried);
   void note(TrialOutcome outcome);
 
   SearchContext& context_;
   Agenda& agenda_ = context_.agenda;
-  std::map<size_t, Tried> tried_;                // but not yet settled, by trial
-  std::map<size_t, uint32_t> further_seeds_;     // by trial
-  std::map<ClusterShape, std::string> broken_;   // why the application does not work with these, even without a fault
-  std::map<std::string, std::string> controls_;  // what went wrong in each run without faults, by its scenario
+  std::map<size_t, Tried> tried_;               // but not yet settled, by trial
+  std::map<size_t, uint32_t> further_seeds_;    // by trial
+  std::map<ClusterShape, std::string> broken_;  // why the application does not work with these, even without a fault
+  std::vector<size_t> ran_dry_;                 // the trials that this has made `alone`
+  std::map<std::string, Control> controls_;     // by their scenarios
   uint64_t found_ = 0;
   uint64_t timelines_ = 0;
   Duration began_ = context_.elapsed();

@@ -83,7 +83,8 @@ void RunBatch::end_before(size_t entry) {
     job.branches.end_before(static_cast<size_t>(std::ranges::lower_bound(job.entries, wanted_) - job.entries.begin()));
 }
 
-void RunBatch::fail_entry(size_t entry, const Error& error, const Take& take) {
+void RunBatch::fail_entry(size_t entry, Error error, const Take& take) {
+  if (error.code == ErrorCode::kInputOutput) error.hint = kNoVerdict;
   is_done_[entry] = true;
   take(entry, {set_up_failure(entries_[entry].scenario, entries_[entry].seed, error)});
 }
@@ -117,11 +118,11 @@ void RunBatch::take_refusal(const Job& job, const BranchedRun::Ending& ending) {
     for (size_t& each : group) each = job.entries[each];
     waiting_.push_front(std::move(group));
   }
-  if (++context_.refusals != kMostRefusals) return;
+  if (context_.refusals++ != 0) return;
   std::string reason = ending.record.error().message;
   if (reason.starts_with(supervisor::kNoSnapshot)) reason.erase(0, supervisor::kNoSnapshot.size());
   context_.tell(context_.result.summary.limits.emplace_back(
-      fmt::format("Each fault needs a fresh run, which is slower, because the run cannot be branched: {}.", reason)));
+      fmt::format("Faults get fresh runs, which are slower, because the run cannot be branched: {}.", reason)));
 }
 
 void RunBatch::take_endings(Job& job, const Take& take) {

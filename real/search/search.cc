@@ -135,9 +135,9 @@ Result<SearchResult> search_for_failure(const SearchSubject& given, SearchSettin
   Result<SearchContext> context = open_search(subject, settings, faults_of_search(subject, settings));
   if (!context) return tl::unexpected(context.error());
   SearchResult& result = context->result;
-  settings.tell(fmt::format("Searching. {} {} set has {}.", settings.shards > 1 ? "This shard of the" : "The",
-                            settings.quick ? "quick" : "standard",
-                            quantity(context->agenda.standard_count(), "fault")));
+  settings.tell(fmt::format("Searching. {} {} set has {}{}.", settings.shards > 1 ? "This shard of the" : "The",
+                            settings.quick ? "quick" : "standard", quantity(context->agenda.standard_count(), "fault"),
+                            settings.options.deterministic ? ", in virtual time" : ""));
   Result<std::vector<scenarios::SearchedFault>> outages;
   if (settings.options.deterministic)
     outages = search_in_virtual_time(*context, settings);

@@ -33,11 +33,11 @@ void stamp(const Call& call, const std::filesystem::path& path, Kernel::FileDate
 
 void note_change(const Call& call, const std::filesystem::path& path, const struct stat& status) {
   Kernel& kernel = call.kernel;
-  if (!S_ISREG(status.st_mode) || status.st_nlink == 0 || kernel.space.holds(status) ||
+  if ((!S_ISREG(status.st_mode) && !S_ISDIR(status.st_mode)) || status.st_nlink == 0 || kernel.space.holds(status) ||
       status.st_dev == kernel.proc_device || call.process().is_harness || !kernel.changed_on_host.empty())
     return;
   const io::Descriptor file(::open(path.c_str(), O_PATH | O_CLOEXEC));
-  kernel.changed_on_host = fmt::format("{} has written {}", call.process().program, link_target(link_to(file)));
+  kernel.changed_on_host = fmt::format("{} has changed {}", call.process().program, link_target(link_to(file)));
 }
 
 std::filesystem::path path_for(const Call& call, int descriptor, uint64_t name) {

@@ -25,6 +25,8 @@ size_t branch_run(Kernel& kernel, size_t count) {
     if (supervisor == 0) break;
     // SIGCHLD is ignored, so the wait fails once the child has ended.
     while (::waitpid(supervisor, nullptr, 0) >= 0 || errno == EINTR) continue;
+    kernel.changed_on_host = kernel.clock.data().scratch;
+    refuse_changed_host(kernel);
   }
   kernel.is_branch |= number + 1 < count;
   snapshot.restore();
@@ -33,6 +35,8 @@ size_t branch_run(Kernel& kernel, size_t count) {
 
 void end_branch(const Kernel& kernel) {
   end_world(kernel);
+  // The next branch would see what this one has changed. All supervisors share the clock's page.
+  kernel.clock.stage(std::string_view(kernel.changed_on_host).substr(0, sizeof kernel.clock.data().scratch - 1));
   ::_exit(0);
 }
 

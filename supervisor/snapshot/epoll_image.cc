@@ -5,6 +5,7 @@
 #include <fcntl.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cstdio>
 
 #include "supervisor/failure.h"
@@ -12,11 +13,11 @@
 namespace wavetank::supervisor {
 namespace {
 
-std::set<uint64_t> take_epoll_events(const io::Descriptor& epoll, size_t most) {
+std::vector<uint64_t> take_epoll_events(const io::Descriptor& epoll, size_t most) {
   std::vector<epoll_event> events(most + 1);
   const int count = ::epoll_wait(epoll.number(), events.data(), static_cast<int>(events.size()), 0);
-  std::set<uint64_t> ready;
-  for (int i = 0; i < count; ++i) ready.insert(uint64_t{events[i].data.u64});
+  std::vector<uint64_t> ready;
+  for (int i = 0; i < count; ++i) ready.push_back(uint64_t{events[i].data.u64});
   return ready;
 }
 
@@ -57,10 +58,12 @@ void EpollImage::restore(const io::Descriptor& epoll, const std::vector<io::Desc
     if (has_fired(each)) each.events |= EPOLLIN | EPOLLOUT;
     set_interest(epoll, targets[each.target], each);
   }
-  const std::set<uint64_t> taken = take_epoll_events(epoll, interests.size());
+  const std::vector<uint64_t> taken = take_epoll_events(epoll, interests.size());
   for (const EpollInterest& each : interests)
-    if (has_fired(each) ? !taken.contains(each.data) : undelivered.contains(each.data))
-      set_interest(epoll, targets[each.target], each);
+    if (has_fired(each) && std::ranges::count(taken, each.data) == 0) set_interest(epoll, targets[each.target], each);
+  for (const uint64_t data : undelivered)
+    for (const EpollInterest& each : interests)
+      if (each.data == data && !has_fired(each)) set_interest(epoll, targets[each.target], each);
 }
 
 }  // namespace wavetank::supervisor

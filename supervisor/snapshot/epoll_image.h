@@ -3,8 +3,6 @@
 
 #include <sys/epoll.h>
 
-#include <functional>
-#include <set>
 #include <vector>
 
 #include "supervisor/snapshot/handles.h"
@@ -24,7 +22,7 @@ std::vector<EpollInterest> interests_of(int epoll);
 
 struct EpollImage {
   std::vector<EpollInterest> interests;
-  std::set<uint64_t> undelivered = {};  ///< by their data
+  std::vector<uint64_t> undelivered = {};  ///< their data, in the order in which the program would get them
 
   /// Consumes the events of the old set.
   void take_events(const io::Descriptor& epoll);

@@ -44,14 +44,18 @@ void end_world(const Kernel& kernel) {
         continue;
 }
 
+void refuse_changed_host(const Kernel& kernel) {
+  if (!kernel.changed_on_host.empty())
+    throw Refusal(kernel.changed_on_host + ", which is outside WAVETANK_DATA and TMPDIR");
+}
+
 Snapshot::Snapshot(Kernel& kernel)
     : kernel_(kernel),
       own_numbers_(descriptors_of_run(kernel)),
       descriptions_(kernel.inherited, files_),
       clock_(kernel.clock.data()),
       last_id_(last_id()) {
-  if (!kernel.changed_on_host.empty())
-    throw Refusal(kernel.changed_on_host + ", which is outside WAVETANK_DATA and TMPDIR");
+  refuse_changed_host(kernel);
   if (last_id_ >= first_hidden_id()) throw Refusal("the programs have used up their process ids");
   for (const auto& [pid, process] : kernel.processes) processes_.emplace_back(*process, descriptions_, files_);
   for (const int number : own_numbers_)

@@ -25,6 +25,8 @@ namespace wavetank::supervisor {
 
 /// Kills all processes, without the Kernel noticing.
 void end_world(const Kernel& kernel);
+/// Throws Refusal if Kernel::changed_on_host is set.
+void refuse_changed_host(const Kernel& kernel);
 
 class Snapshot {
  public:

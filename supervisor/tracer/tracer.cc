@@ -55,6 +55,10 @@ std::optional<uint64_t> clone_flags(const Thread& thread, long call) {
 
 /// Makes the new process a child of the supervisor (see family.h). The thread stops again if the call fails.
 void start_process(const Thread& thread, uint64_t flags) {
+  const std::string space = fmt::format("/proc/{}/ns/pid", thread.tid);
+  if ((flags & CLONE_NEWPID) != 0 || link_target(space + "_for_children") != link_target(space))
+    throw Uncontrollable(thread.process->program +
+                         " uses a PID namespace of its own, which virtual time does not support");
   std::array<uint64_t, 6> arguments =
       thread.call_number() == SYS_clone ? thread.arguments() : std::array<uint64_t, 6>();
   arguments[0] = flags | CLONE_PARENT;

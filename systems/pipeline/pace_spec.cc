@@ -13,7 +13,9 @@ const OptionTable& pace_options() {
        option("first_speed", &P::first_speed,
               "In place of `speed`, from `from` until half a second after the first fault has started."),
        option("idle", &P::idle, "Send no input from `from` until the faults have ended and the workers are back."),
-       option("patience", &P::patience, "Time for which a steady application may keep a fault waiting for its step."),
+       option("patience", &P::patience,
+              "Time for which a steady application may keep a fault waiting for its step. Without faults, the input "
+              "flows as if one lasted so long."),
        option("commit_period", &P::commit_period, "The usual time between two commits, for which a verdict waits.")});
   return table;
 }

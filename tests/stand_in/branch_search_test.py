@@ -65,6 +65,12 @@ class BranchSearchTest(unittest.TestCase):
         self.assertEqual(fixed["verdict"], "passed")
         self.assertLess(fixed["runs"][-1]["counts"]["input_records"], 100)
 
+    def test_a_fault_is_not_blamed_for_what_a_pause_in_the_input_changes(self):
+        search = self.search("--quick", "--set", "workers.command=[copier, --lose-when-idle]")
+        self.assertIn("because with a pause in the input", self.text)
+        self.assertNotIn("Each fault got the whole input", " ".join(self.search("--quick")["limits"]))
+        self.assertIn("passed", [fault["state"] for fault in search["faults"]])
+
     def test_the_rest_of_the_budget_grows_a_tree_with_a_second_and_a_third_fault(self):
         search = self.search("--shard", "1/6", "--budget", "15s", STAND_IN_COMBINES="1")
         depths = {len(re.findall(" later, ", fault["description"]))

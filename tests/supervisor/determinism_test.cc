@@ -122,6 +122,8 @@ TEST_F(Supervised, what_cannot_be_controlled_ends_the_run_with_its_reason) {
       as_program(spin, {.spin_limit = 200_ms}).error.starts_with("sh computed for 200ms without a system call"));
   EXPECT_EQ(as_program([] { asm volatile("1: jmp 1b"); }).error,
             "the harness spins in an endless loop, and all other threads wait without a timeout");
+  EXPECT_TRUE(
+      as_program([] { ::unshare(CLONE_NEWPID), ::fork(); }).error.starts_with("the harness uses a PID namespace"));
   EXPECT_EQ(as_program(::pause).error, "all threads wait without a timeout");
 }
 

@@ -108,6 +108,13 @@ void keep_epoll_events() {
     take(inner);
     if (round == 1) ::eventfd_write(counters[0], 1);
   }
+  // Level-triggered files take turns.
+  for (int i = 0; i < 2; ++i) add(inner, ::eventfd(1, 0), 0);
+  for (int round = 0; round < 5; ++round, pause_briefly()) {
+    epoll_event event{};
+    ::epoll_wait(inner, &event, 1, 0);
+    note("turn", event.data.fd);
+  }
   for (const int counter : counters) {
     eventfd_t value = 0;
     ::eventfd_read(counter, &value);
@@ -243,7 +250,7 @@ TEST_F(Supervised, state_that_a_snapshot_cannot_hold_refuses_it_with_the_reason)
       {[] { ::socket(AF_NETLINK, SOCK_RAW, 0); }, "has a socket of the address family 16"},
       {[] { ::open("/proc/self/maps", O_RDONLY); }, "which belongs to a process"},
       {[] { ::unshare(CLONE_NEWNS); }, "has namespaces or a root folder of its own"},
-      {[&] { ::close(put_text(outside.c_str(), "state")); }, "has written " + outside + ", which is outside"}};
+      {[&] { ::close(put_text(outside.c_str(), "state")); }, "has changed " + outside + ", which is outside"}};
   for (const auto& each : cases) {
     const Observed observed = as_harness([&] {
       spawn([&] { each.first(), ::pause(); });
@@ -253,7 +260,12 @@ TEST_F(Supervised, state_that_a_snapshot_cannot_hold_refuses_it_with_the_reason)
     EXPECT_TRUE(observed.error.starts_with(kNoSnapshot)) << observed.error;
     EXPECT_NE(observed.error.find(each.second), std::string::npos) << observed.error;
   }
-  std::filesystem::remove(outside);
+  const Observed after_branch = as_harness([&] {
+    note("branch", static_cast<long>(branch(2)));
+    run_on_node([&] { ::unlink(outside.c_str()); });
+  });
+  EXPECT_EQ(after_branch.notes, "branch=0 ");
+  EXPECT_TRUE(after_branch.error.starts_with(kNoSnapshot)) << after_branch.error;
 }
 
 }  // namespace
