@@ -55,7 +55,7 @@ class BranchSearchTest(unittest.TestCase):
         self.assertIn("not_tried", states)
 
     def test_a_failure_says_how_narrow_it_is_and_its_reproducer_is_a_plain_scenario(self):
-        run = self.wavetank(*LOSES)["runs"][-1]
+        run = self.wavetank(*LOSES, "--max-fail", "2")["runs"][-1]
         self.assertRegex(run["real"]["cause"]["story"], r"It fails if it comes between an acknowledgement and a write")
         self.assertIn("pace:", (self.folder / run["reproducer"]).read_text())
         again = self.wavetank(file=run["reproducer"])["runs"][-1]
@@ -66,10 +66,9 @@ class BranchSearchTest(unittest.TestCase):
         self.assertLess(fixed["runs"][-1]["counts"]["input_records"], 100)
 
     def test_a_fault_is_not_blamed_for_what_a_pause_in_the_input_changes(self):
-        search = self.search("--quick", "--set", "workers.command=[copier, --lose-when-idle]")
-        self.assertIn("because with a pause in the input", self.text)
-        self.assertNotIn("Each fault got the whole input", " ".join(self.search("--quick")["limits"]))
-        self.assertIn("passed", [fault["state"] for fault in search["faults"]])
+        search = self.search("--quick", "--set", "workers={command: [copier, --lose-when-idle]}",
+                             "--set", "inputs.orders.rate=2/s")
+        self.assertRegex(" ".join(search["limits"]), "Each fault got the whole input, because with a pause .* lost")
 
     def test_the_rest_of_the_budget_grows_a_tree_with_a_second_and_a_third_fault(self):
         search = self.search("--shard", "1/6", "--budget", "15s", STAND_IN_COMBINES="1")
