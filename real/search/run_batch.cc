@@ -59,7 +59,8 @@ void RunBatch::plan_jobs() {
     groups[beginning_of(entries_[entry], context_.settings)].push_back(entry);
   const size_t fair_share = entries_.size() / context_.options.parallel_runs + 1;
   const size_t most = std::clamp(fair_share, kFewestEntriesOfPart, BranchedRun::kMostScenarios);
-  for (const auto& [beginning, group] : groups) {
+  for (const auto& alike : groups) {
+    const std::vector<size_t>& group = alike.second;
     const auto family_of = [&](size_t entry) {
       const std::vector<faults::Fault>& own = entries_[entry].scenario.faults.faults;
       return *std::ranges::find_if(group, [&](size_t other) {
