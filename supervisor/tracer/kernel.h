@@ -84,7 +84,7 @@ struct Kernel {
   Family family{*this};
   std::optional<int> harness_status;
   bool is_branch = false;  ///< this supervisor was forked for one branch
-  /// The first change of a file that a snapshot cannot undo, as "java has changed /tmp/state"; "": there was none.
+  /// The first change of a file that a snapshot cannot undo, as "java has changed PATH"; "": there was none.
   std::string changed_on_host;
   std::map<long, uint32_t> call_names;  ///< in `steps`
 
