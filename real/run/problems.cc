@@ -10,6 +10,8 @@
 #include "faults/kafka_errors.h"
 #include "faults/possible_nodes.h"
 #include "real/record/steps.h"
+#include "real/run/real_keys.h"
+#include "scenarios/text/review.h"
 #include "scenarios/text/secret_values.h"
 #include "scenarios/text/secrets_from.h"
 #include "scenarios/text/section_reader.h"
@@ -120,6 +122,13 @@ std::string wrong_with_trigger(const faults::Trigger& trigger, const Setup& setu
   return trigger.message.empty() ? "" : wrong_with_message(trigger.message, setup);
 }
 
+bool has_limit_on_time(const scenarios::Scenario& scenario) {
+  if (scenario.expect.recovery_time.max || scenario.expect.recovery_time.calm) return true;
+  const scenarios::ReviewExtension* const review = scenarios::review_extension_of(scenario);
+  return review != nullptr &&
+         (review->expectations().output_gap || review->expectations().latency != faults::LatencyLimits{});
+}
+
 }  // namespace
 
 ProblemList::ProblemList(const scenarios::Scenario& scenario)
@@ -141,6 +150,9 @@ void ProblemList::check_secrets() {
 }
 
 void ProblemList::check_faults(const Setup& setup, bool isolated) {
+  if (pace_of(scenario_).given() && has_limit_on_time(scenario_))
+    refuse(setup.keys + "pace", "a paced input builds up no backlog, so it cannot check a limit on a time",
+           "remove `pace`, or the limits on recovery time, output gap and latency");
   if (setup.roster.nodes.size() > kMostNodes)
     refuse("cluster", fmt::format("a real run has at most {} nodes", kMostNodes));
   for (size_t index = 0; index < scenario_.faults.faults.size(); ++index) {

@@ -78,6 +78,14 @@ class BranchSearchTest(unittest.TestCase):
         self.assertIn(f"{search['timelines']} timelines", self.text.replace(",", ""))
         self.assertLess(search["runs"], search["timelines"] / 3)
 
+    def test_a_paced_input_cannot_meet_a_limit_on_a_time(self):
+        for limit in ("recovery_time", "output_gap"):
+            done = subprocess.run([PROGRAM, "test", "copier.yaml", "--set", "pace.speed=0.5",
+                                   "--set", f"expect.{limit}=1min", "--set", "faults=[{at: 1s, kill: worker-1}]"],
+                                  cwd=self.folder, text=True, capture_output=True, check=False)
+            self.assertEqual(done.returncode, 2, done.stdout + done.stderr)
+            self.assertIn("cannot check a limit on a time", done.stderr)
+
     def test_an_option_takes_precedence_over_the_key_for_the_kind_of_time(self):
         self.assertGreater(self.search("--quick")["timelines"], 0)
         self.assertEqual(self.search("--quick", "--wall-time")["timelines"], 0)
