@@ -118,6 +118,7 @@ wavetank_module(real APART real/host/loop.cc real/run/http_session.cc USES verif
                 LINK rdkafka minizip pugixml ZLIB::ZLIB nlohmann_json::nlohmann_json Threads::Threads
                 HEADERS_OF systems_pipeline)
 include(cmake/flink_launcher.cmake)
+include(cmake/recipes.cmake)
 wavetank_module(program WITHOUT program/main.cc program/demo.cc USES verify_job cli tuning import real
                 HEADERS_OF systems_pipeline)
 

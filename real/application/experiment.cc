@@ -21,6 +21,7 @@
 #include "real/samples/sample.h"
 #include "real/samples/schemas.h"
 #include "real/services/http_endpoint.h"
+#include "real/services/recipe_services.h"
 #include "real/services/registry_service.h"
 #include "real/services/stores.h"
 #include "real/spec/engine.h"
@@ -75,7 +76,9 @@ class ApplicationExperiment final : public Experiment {
 
   std::vector<scenarios::Problem> problems(bool isolated) const override {
     if (std::vector<scenarios::Problem> unread = engine_->configuration_problems(); !unread.empty()) return unread;
+    if (!spec_.recipe_problems.empty()) return recipe_problems_of(scenario());
     ProblemList problems(scenario());
+    check_installations(spec_, problems);
     engine_->check(problems, isolated);
     if (std::error_code ignored; !std::filesystem::is_directory(spec_.directory, ignored))
       problems.refuse("directory", fmt::format("the folder {} does not exist", spec_.directory));
@@ -133,8 +136,9 @@ class ApplicationExperiment final : public Experiment {
                                                            service.ready,
                                                            static_cast<uint16_t>(service.port),
                                                            aliases_of(service)});
-      if (service.command.empty()) role.http = {service.status, service.reply};
+      if (!service.has_process()) role.http = {service.status, service.reply};
       role.relayed = !role.http;
+      apply_recipe(service, spec_.directory, setup);
     }
     add_programs(setup);
     engine_->add_to(setup);

@@ -16,6 +16,7 @@
 #include "real/record/steps.h"
 #include "real/samples/sample.h"
 #include "real/samples/schemas.h"
+#include "real/services/recipe_services.h"
 #include "real/spec/application.h"
 #include "scenarios/text/extends.h"
 #include "scenarios/text/field_list.h"
@@ -165,11 +166,14 @@ class ApplicationSystem final : public System, public scenarios::SyntaxExtension
     for (InputSpec& input : spec.inputs) {
       if (registry == spec.services.end() || !input.is_topic()) continue;
       input.registry_schemas = registry->schemas;
-      input.built_in_registry = registry->command.empty();
+      input.built_in_registry = !registry->has_process();
     }
-    if (reader.reported() == 0)
-      for (const SpecMistake& mistake : mistakes_in(spec))
+    const auto report = [&](const std::vector<SpecMistake>& mistakes) {
+      for (const SpecMistake& mistake : mistakes)
         reader.report(place_of_path(reading.find(""), mistake.path), mistake.message, mistake.hint);
+    };
+    report(load_recipes(spec));
+    if (reader.reported() == 0) report(mistakes_in(spec));
     if (const Node* const faults = reading.find("faults");
         faults != nullptr && reader.reported() == 0 && !spec.kafka.enabled)
       refuse_kafka_faults(*faults, roster(), reader);
@@ -231,9 +235,12 @@ class ApplicationSystem final : public System, public scenarios::SyntaxExtension
         files.push_back(std::filesystem::path(spec.directory) / program.directory / word);
     for (const OutputSpec& output : spec.outputs)
       for (const std::string& word : output.command) files.push_back(std::filesystem::path(spec.directory) / word);
+    for (const ServiceSpec& service : spec.services)
+      if (names_recipe_file(service.use)) files.push_back(std::filesystem::path(spec.directory) / service.use);
     return files;
   }
-  scenarios::InputCheck check_inputs(const scenarios::Scenario& /*scenario*/) const override {
+  scenarios::InputCheck check_inputs(const scenarios::Scenario& scenario) const override {
+    if (!spec.recipe_problems.empty()) return {.problems = recipe_problems_of(scenario)};
     return spec.flink.problems.empty() ? check_samples(spec) : scenarios::InputCheck{.problems = spec.flink.problems};
   }
   std::vector<scenarios::Problem> all_advice(const scenarios::Scenario& /*scenario*/) const override { return {}; }

@@ -13,6 +13,7 @@
 #include "real/run/problems.h"
 #include "real/run/virtual_date.h"
 #include "real/samples/request_input.h"
+#include "real/services/recipe.h"
 #include "scenarios/text/name.h"
 #include "verify/sources/database.h"
 
@@ -163,8 +164,8 @@ class SpecReview {
   void check_service(const ServiceSpec& service) {
     const Path path{"services", service.name};
     check_role(path, "service");
-    if (service.http == (!service.command.empty() || service.schema_registry))
-      add(path, "a service needs either `command` or `http: true`",
+    if (service.http == (service.has_process() || service.schema_registry))
+      add(path, "a service needs either `command` or `http: true`, or a recipe such as `use: postgresql`",
           "a schema registry has `schema_registry: true`, with or without `command`");
     if (!service.schemas.empty() && !service.schema_registry) add(path, "`schemas` needs `schema_registry: true`");
     if (service.schema_registry && std::ranges::count(spec_.services, true, &ServiceSpec::schema_registry) > 1)
@@ -174,16 +175,30 @@ class SpecReview {
       add(path, "the service needs a `port` from 1 to 65535");
     if (service.status < 200 || service.status > 599)
       add({"services", service.name, "status"}, "status must be from 200 to 599");
+    check_use(service);
     check_cluster(service);
     check_pairs({"services", service.name, "env"}, service.env);
     check_addresses({"services", service.name, "addresses"}, service.addresses, aliases_of(service));
+  }
+
+  void check_use(const ServiceSpec& service) {
+    const Path path{"services", service.name};
+    if (!service.use.empty() && !service.command.empty())
+      add(path, "a service has either `use` or `command`",
+          "to start it differently, copy the recipe with `wavetank test --show-recipe NAME`");
+    if (service.use.empty() && !(service.properties.empty() && service.home.empty()))
+      add(path, "`properties` and `home` need `use`");
+    check_pairs({"services", service.name, "properties"}, service.properties);
   }
 
   void check_cluster(const ServiceSpec& service) {
     const Path path{"services", service.name, "count"};
     check_count(path, service.count);
     if (service.count < 2) return;
-    if (service.command.empty()) add(path, "only a service with a `command` can have several members");
+    if (!service.has_process()) add(path, "only a service with a `command` or a recipe can have several members");
+    if (service.recipe && !service.recipe->cluster)
+      add(path, fmt::format("the recipe {} forms no cluster, so its members would not share their data", service.use),
+          "remove `count`, or write a recipe with `cluster: true`");
     for (uint32_t member = 1; member <= std::min(service.count, kMostInstances); ++member)
       if (const std::string node = fmt::format("{}-{}", service.name, member);
           std::ranges::count(spec_.services, node, &ServiceSpec::name) +
@@ -203,8 +218,7 @@ class SpecReview {
     if (output.partitions > kMostPartitions)
       add({"outputs", output.name, "partitions"}, fmt::format("partitions must be at most {}", kMostPartitions));
     if (!output.schema.empty() && !spec_.is_topic(output)) add(path, "only a topic has a `schema`");
-    if (!output.headers.empty() && !(output.database.empty() && output.file.empty() && output.command.empty()))
-      add(path, "only topics and HTTP calls have `headers`");
+    if (!output.headers.empty() && output.is_store()) add(path, "only topics and HTTP calls have `headers`");
     if (!output.idempotency_key.empty() && !output.database.empty())
       add(path, "a table has no `idempotency_key`", "let its `query` select the rows that count");
     for (const std::string& name : output.ignore)
@@ -223,14 +237,28 @@ class SpecReview {
     if (output.command.empty() ? !output.database.empty() && !output.file.empty()
                                : !(output.database + output.file).empty())
       add(path, "an output has only one of `database`, `file` and `command`");
-    if (!output.query.empty() && output.database.empty()) add(path, "`query` needs `database`");
-    if (!output.env.empty() && output.command.empty()) add(path, "`env` needs `command`");
-    if (output.format != "auto" && output.command.empty() && output.file.empty())
-      add(path, "`format` needs `command` or `file`");
+    if (!output.service.empty()) check_reading_service(output);
+    if (!output.query.empty() && output.database.empty() && output.service.empty())
+      add(path, "`query` needs `database` or `service`");
+    if (!output.env.empty() && !output.is_printed()) add(path, "`env` needs `command` or `service`");
+    if (output.format != "auto" && !output.is_printed() && output.file.empty())
+      add(path, "`format` needs `command` or `file`, or a `service`");
     check_pairs({"outputs", output.name, "env"}, output.env);
     if (!output.file.empty()) check_location(path, output.file, "`file` can read only local files, by their path");
     if (!output.database.empty() && !verify::is_postgres_address(output.database))
       check_location(path, output.database, "`database` can read only PostgreSQL and SQLite");
+  }
+
+  void check_reading_service(const OutputSpec& output) {
+    const Path path{"outputs", output.name, "service"};
+    const auto service = std::ranges::find(spec_.services, output.service, &ServiceSpec::name);
+    if (!output.command.empty() || !output.database.empty() || !output.file.empty())
+      add(path, "an output with `service` has no `database`, `file` or `command`");
+    if (service == spec_.services.end())
+      add(path, fmt::format("there is no service '{}'", output.service), "write a name from `services`");
+    else if (service->use.empty() || (service->recipe && service->recipe->read.empty()))
+      add(path, fmt::format("the service {} has no recipe that reads it", output.service),
+          "give the output a `command` that prints its rows");
   }
 
   void check_location(const Path& path, const std::string& location, const char* limit) {

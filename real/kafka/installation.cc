@@ -23,8 +23,14 @@ constexpr int kOldestJava = 17;
 constexpr std::string_view kMavenPom = R"(<project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>wavetank</groupId><artifactId>installation</artifactId><version>1</version><packaging>pom</packaging>
-  <dependencies>{}</dependencies>
+  {}
 </project>
+)";
+
+/// These replace the global settings, so a mirror in the user's own settings still applies.
+constexpr std::string_view kOnlyMavenCentral = R"(<settings><mirrors><mirror>
+  <id>only-central</id><mirrorOf>*,!central</mirrorOf><url>file:///unused</url><blocked>true</blocked>
+</mirror></mirrors></settings>
 )";
 
 std::filesystem::path cached_kafka() { return cache_folder() / fmt::format("kafka-{}", kInstalledKafka); }
@@ -39,6 +45,27 @@ int java_version(const std::string& java) {
       contents_of(std::filesystem::canonical(java, ignored).parent_path().parent_path() / "release");
   const size_t at = release.find(kKey);
   return at == std::string::npos ? 0 : std::atoi(release.c_str() + at + kKey.size());
+}
+
+Result<std::string> copy_maven_dependencies(const std::string& name, const std::string& elements,
+                                            const std::filesystem::path& folder, bool only_central) {
+  const std::filesystem::path home = folder.parent_path();
+  std::error_code error;
+  if (std::filesystem::exists(folder, error)) return home;
+  if (!has_maven())
+    return missing_piece(fmt::format("installing {} needs Maven, and there is no `mvn` on the PATH", name),
+                         "sudo apt-get install maven");
+  std::filesystem::create_directories(home, error);
+  Result<void> written = io::write_file(home / "pom.xml", fmt::format(kMavenPom, elements));
+  if (written && only_central) written = io::write_file(home / "settings.xml", kOnlyMavenCentral);
+  if (!written) return tl::unexpected(written.error());
+  // The folder gets its name only when it is complete.
+  const std::string command = fmt::format(
+      "cd {} && mvn --batch-mode --quiet {}dependency:copy-dependencies -DoutputDirectory=partial >&2 && mv partial {}",
+      escape::shell(home.string()), only_central ? "--global-settings settings.xml " : "", folder.filename().string());
+  if (std::system(command.c_str()) != 0)
+    return missing_piece("Maven could not download " + name, "its messages are above");
+  return home;
 }
 
 }  // namespace
@@ -122,27 +149,17 @@ Result<std::string> install_kafka() {
 
 Result<std::string> install_with_maven(const std::string& name, const std::vector<MavenPackage>& packages,
                                        const std::filesystem::path& folder) {
-  const std::filesystem::path home = folder.parent_path();
-  std::error_code error;
-  if (std::filesystem::exists(folder, error)) return home;
-  if (!has_maven())
-    return missing_piece(fmt::format("installing {} needs Maven, and there is no `mvn` on the PATH", name),
-                         "sudo apt-get install maven");
-  std::filesystem::create_directories(home, error);
   std::string dependencies;
   for (const MavenPackage& each : packages)
     dependencies +=
         fmt::format("<dependency><groupId>{}</groupId><artifactId>{}</artifactId><version>{}</version></dependency>\n",
                     each.group, each.artifact, each.version);
-  if (Result<void> written = io::write_file(home / "pom.xml", fmt::format(kMavenPom, dependencies)); !written)
-    return tl::unexpected(written.error());
-  // The folder gets its name only when it is complete.
-  const std::string command = fmt::format(
-      "cd {} && mvn --batch-mode --quiet dependency:copy-dependencies -DoutputDirectory=partial >&2 && mv partial {}",
-      escape::shell(home.string()), folder.filename().string());
-  if (std::system(command.c_str()) != 0)
-    return missing_piece("Maven could not download " + name, "its messages are above");
-  return home;
+  return copy_maven_dependencies(name, fmt::format("<dependencies>{}</dependencies>", dependencies), folder, false);
+}
+
+Result<std::string> install_from_maven_central(const std::string& name, const std::string& elements,
+                                               const std::filesystem::path& folder) {
+  return copy_maven_dependencies(name, elements, folder, true);
 }
 
 }  // namespace wavetank::real

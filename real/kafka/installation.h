@@ -38,6 +38,9 @@ struct MavenPackage {
 /// Puts the packages and their dependencies into `folder` unless that exists, and returns its parent.
 Result<std::string> install_with_maven(const std::string& name, const std::vector<MavenPackage>& packages,
                                        const std::filesystem::path& folder);
+/// Likewise for the dependencies in `elements`, which are part of a POM. No repository that their POMs name is used.
+Result<std::string> install_from_maven_central(const std::string& name, const std::string& elements,
+                                               const std::filesystem::path& folder);
 /// Wavetank's folder in the user's cache.
 std::filesystem::path cache_folder();
 /// Sorted, because the order of a folder differs between installations.

@@ -15,6 +15,7 @@
 #include "oracle/events/csv_records.h"
 #include "real/samples/field_text.h"
 #include "real/samples/json_records.h"
+#include "real/services/recipe_services.h"
 #include "verify/sources/base64.h"
 #include "verify/sources/database.h"
 #include "verify/sources/json_splitter.h"
@@ -149,12 +150,16 @@ class RowCommands {
     const Reader& reader = *queue_.front().first;
     std::ranges::replace(errors_, '\n', ' ');
     const std::string errors(event_files::strip(errors_));
-    const std::string name = reader.output.command.front();
+    const bool of_recipe = !reader.output.service.empty();
+    const std::string name = of_recipe ? "service: " + reader.output.service : reader.output.command.front();
     const std::string failure = fmt::format("`{}` {}{}{}", name, ending.text, errors.empty() ? "" : ": ", errors);
     // These are the shell's codes for a program that it cannot start.
     if (ending.text.ends_with("code 126") || ending.text.ends_with("code 127"))
-      abandon(fmt::format("outputs.{}.command: {}", reader.output.name, failure),
-              "write the program and each argument as an item of the list, and check that the program is installed");
+      abandon(
+          fmt::format("outputs.{}{}: {}", reader.output.name, of_recipe ? "" : ".command", failure),
+          of_recipe
+              ? "install the program with which the recipe reads"
+              : "write the program and each argument as an item of the list, and check that the program is installed");
     const auto parse = [=, file = reader.file, printed = reader.printed]() -> TableRows {
       if (!ending.success) return event_files::invalid(failure);
       const TableRows rows = printed->read(contents_of(file), errors);
@@ -263,7 +268,8 @@ std::vector<std::unique_ptr<Output>> store_outputs(Site& site, const scenarios::
                      scenario.expect.recovery_time != scenarios::Expectations().recovery_time;
   const auto commands = std::make_shared<RowCommands>(site);
   std::vector<std::unique_ptr<Output>> outputs;
-  for (const OutputSpec& output : spec.outputs) {
+  for (OutputSpec output : spec.outputs) {
+    if (!output.service.empty()) output = with_recipe_reader(output, spec, site.setup, site.world.sandbox.isolated);
     RowReader reader;
     if (!output.command.empty())
       reader = [commands, own = commands->add(output, spec.directory)](const RowsRead& done) {

@@ -172,14 +172,18 @@ const OptionTable& output_options() {
        option("dead_letters", &O::dead_letters,
               "The topic takes records that the application gave up on. By default, its name and content show that."),
        option("database", &O::database, "Where a table is: a PostgreSQL URL, or a SQLite file below WAVETANK_SHARED."),
-       option("query", &O::query, "The table or SELECT statement in `database`. The default is the output's name."),
+       option("service", &O::service, "A service whose recipe reads the output."),
+       option("query", &O::query,
+              "The table or SELECT statement in `database`, or what the recipe of `service` reads. The default is the "
+              "output's name."),
        option("file", &O::file, "A file, a folder or a pattern below WAVETANK_SHARED, with one result on each line."),
        option("command", &O::command,
               "A program and its arguments, which print all rows of a store. No shell reads them."),
-       option("env", &O::env, "Further environment variables of `command`, each as NAME=VALUE."),
+       option("env", &O::env,
+              "Further environment variables of `command` or of the reading of `service`, each as NAME=VALUE."),
        option("format", &O::format,
-              "The rows of `command` or `file`. `csv` and `tsv` have a header. `auto` is `jsonl` for a command, and "
-              "`lines` for a file.")
+              "The rows of `command`, `service` or `file`. `csv` and `tsv` have a header. `auto` is `jsonl` for a "
+              "command, the recipe's format for a service, and `lines` for a file.")
            .one_of({"auto", "jsonl", "csv", "tsv", "lines"})});
   return table;
 }
@@ -188,7 +192,11 @@ const OptionTable& service_options() {
   using S = ServiceSpec;
   static const OptionTable table(
       "a service",
-      {option("command", &S::command, "The program and its arguments. Under root, it runs as the user `nobody`."),
+      {option("use", &S::use,
+              "In place of `command`: a built-in recipe, such as `postgresql`, or the path of a recipe's file."),
+       option("properties", &S::properties, "Settings of the recipe's product, each as KEY=VALUE."),
+       option("home", &S::home, "The folder of the installation that the recipe starts. By default, it is found."),
+       option("command", &S::command, "The program and its arguments. Under root, it runs as the user `nobody`."),
        option("count", &S::count,
               "The members of a cluster, which start together. They are the nodes NAME-1, NAME-2 and so on."),
        option(
@@ -277,7 +285,7 @@ OutputSpec ApplicationSpec::output(const std::string& name) const {
 }
 
 bool ApplicationSpec::is_topic(const OutputSpec& output) const {
-  return output.database.empty() && output.file.empty() && output.command.empty() &&
+  return !output.is_store() &&
          std::ranges::none_of(services, [&](const ServiceSpec& each) { return each.http && each.name == output.name; });
 }
 

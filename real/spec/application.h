@@ -1,6 +1,7 @@
 // The keys of a scenario with `system: application`: an existing program, its input and its services. It has no model.
 #pragma once
 
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -12,6 +13,8 @@
 #include "wavetank/option.h"
 
 namespace wavetank::real {
+
+struct Recipe;
 
 struct ProgramSpec {
   std::string name;  ///< the role of its nodes
@@ -85,6 +88,10 @@ struct OutputSpec {
   std::vector<std::string> averages = {};
   std::vector<std::string> exact = {};
   std::vector<std::string> comments = {};  ///< no key: what a new scenario says below this output
+  std::string service = {};                ///< whose recipe prints the rows of `query`
+
+  bool is_printed() const { return !command.empty() || !service.empty(); }
+  bool is_store() const { return is_printed() || !database.empty() || !file.empty(); }
 };
 
 /// A failure that the team accepts. It has either a `cause` or a `check`.
@@ -109,6 +116,13 @@ struct ServiceSpec {
   bool schema_registry = false;
   std::string schemas = {};  ///< a file; the reader resolves it against the scenario's folder
   uint32_t count = 1;
+  std::string use = {};  ///< a recipe's name, or its path relative to ApplicationSpec::directory
+  std::vector<std::string> properties = {};
+  std::string home = {};                      ///< relative to ApplicationSpec::directory
+  std::shared_ptr<const Recipe> recipe = {};  ///< no key; null without `use`, and if its file cannot be read
+
+  /// Otherwise one of Wavetank's own endpoints serves it.
+  bool has_process() const { return !command.empty() || !use.empty(); }
 };
 
 struct ApplicationSpec {
@@ -130,7 +144,8 @@ struct ApplicationSpec {
   std::string guarantee = "auto";  ///< of each output that states none
   std::optional<Duration> output_gap;
   faults::LatencyLimits latency;
-  std::string date = {};  ///< the first day of virtual time; "": the default
+  std::string date = {};                                 ///< the first day of virtual time; "": the default
+  std::vector<scenarios::Problem> recipe_problems = {};  ///< no key: why a recipe's file cannot be read
 
   std::vector<ProgramSpec> all_programs() const {
     return programs.empty() && !flink.given() ? std::vector{workers} : programs;

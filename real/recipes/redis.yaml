@@ -1,0 +1,44 @@
+summary: Redis. By default it only takes snapshots, so a kill loses the latest writes.
+programs: [redis-server, redis-cli]
+debian: [redis-server]
+conda_forge: [redis-server]
+port: 6379
+ready: Ready to accept connections
+properties:
+  - port=${WAVETANK_PORT}
+  - dir="${WAVETANK_DATA}"
+start: |
+  for property; do echo "${property%%=*} ${property#*=}"; done >"$TMPDIR/redis.conf"
+  exec redis-server "$TMPDIR/redis.conf"
+# The query is a pattern of keys. A string or a hash is one row, and so is each element of another type.
+read: |
+  exec redis-cli -e -h "$WAVETANK_HOST" -p "$WAVETANK_PORT" EVAL '
+    local rows = {}
+    local function add(key, fields)
+      local members = {[["redis.key":]] .. cjson.encode(key)}
+      for i = 1, #fields, 2 do
+        table.insert(members, cjson.encode(fields[i]) .. ":" .. cjson.encode(fields[i + 1]))
+      end
+      table.sort(members)
+      table.insert(rows, "{" .. table.concat(members, ",") .. "}")
+    end
+    local function add_values(key, values)
+      for _, value in ipairs(values) do add(key, {"value", value}) end
+    end
+    for _, key in ipairs(redis.call("KEYS", ARGV[1])) do
+      local kind = redis.call("TYPE", key).ok
+      if kind == "hash" then add(key, redis.call("HGETALL", key))
+      elseif kind == "list" then add_values(key, redis.call("LRANGE", key, 0, -1))
+      elseif kind == "set" then add_values(key, redis.call("SMEMBERS", key))
+      elseif kind == "zset" then
+        for _, value in ipairs(redis.call("ZRANGE", key, 0, -1)) do
+          add(key, {"value", value, "score", redis.call("ZSCORE", key, value)})
+        end
+      elseif kind == "stream" then
+        for _, entry in ipairs(redis.call("XRANGE", key, "-", "+")) do add(key, entry[2]) end
+      else add_values(key, {redis.call("GET", key)})
+      end
+    end
+    return rows' 0 "$1"
+timeouts:
+  timeout: {}

@@ -1,0 +1,114 @@
+// A recipe is read like a scenario, so all its mistakes are reported at once and with their lines.
+#include "real/services/recipe.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <cctype>
+#include <filesystem>
+
+#include "env/text.h"
+#include "real/run/problems.h"
+#include "scenarios/text/field_builders.h"
+#include "scenarios/text/section_reader.h"
+
+namespace wavetank::real {
+namespace {
+
+const OptionTable& recipe_options() {
+  using R = Recipe;
+  static const OptionTable table(
+      "a recipe",
+      {wavetank::option("summary", &R::summary, "One line on the product."),
+       wavetank::option("programs", &R::programs, "The programs that must be installed.").must_be_given(),
+       wavetank::option("folders", &R::folders, "Patterns of folders that are searched before the PATH."),
+       wavetank::option("debian", &R::debian, "The Debian packages that have the programs."),
+       wavetank::option("conda_forge", &R::conda_forge, "The packages of conda-forge that have them."),
+       wavetank::option("maven", &R::maven, "The jars on the class path, each as GROUP:ARTIFACT:VERSION."),
+       wavetank::option("maven_imports", &R::maven_imports, "The POMs that pin the versions of their dependencies."),
+       wavetank::option("maven_exclusions", &R::maven_exclusions, "Unwanted dependencies, each as GROUP:ARTIFACT."),
+       wavetank::option("port", &R::port, "The default port of its clients.").must_be_given(),
+       wavetank::option("ready", &R::ready, "Text that it prints when it is ready."),
+       wavetank::option("cluster", &R::cluster, "Whether several members form a cluster."),
+       wavetank::option("properties", &R::properties, "Its settings, each as KEY=VALUE."),
+       wavetank::option("start", &R::start, "A shell script, whose arguments are the properties.").must_be_given(),
+       wavetank::option("read", &R::read, "A shell script that prints the rows of the query in its argument."),
+       wavetank::option("format", &R::format, "The format of those rows.").one_of({"jsonl", "csv", "tsv", "lines"}),
+       scenarios::collection("timeouts", "The settings that limit how long a client may be away, by name.")});
+  return table;
+}
+
+const OptionTable& recipe_timeout_options() {
+  static const OptionTable table(
+      "a timeout", {wavetank::option("default", &RecipeTimeout::value, "The product's default; none if it is off."),
+                    wavetank::option("unit", &RecipeTimeout::unit, "The unit of a plain number.")});
+  return table;
+}
+
+/// Coordinates become part of a POM, so they have no character that XML would read.
+bool are_maven_coordinates(const std::vector<std::string>& items, size_t parts) {
+  const auto is_plain = [](unsigned char c) { return std::isalnum(c) != 0 || mentions(".-_:", std::string(1, c)); };
+  return std::ranges::all_of(items, [&](const std::string& item) {
+    return words_of(item, ":").size() == parts && std::ranges::all_of(item, is_plain);
+  });
+}
+
+void check_recipe(const Recipe& recipe, const scenarios::Node& root, scenarios::SectionReader& reader) {
+  const auto require = [&](bool holds, const char* key, const char* rule) {
+    if (!holds) reader.report(scenarios::nearest_place(root, key), fmt::format("{}: {}", key, rule));
+  };
+  const char* const with_version = "write each item as GROUP:ARTIFACT:VERSION";
+  require(recipe.port >= 1 && recipe.port <= UINT16_MAX, "port", "write a number from 1 to 65535");
+  require(are_pairs(recipe.properties), "properties", "write each item as KEY=VALUE");
+  require(are_maven_coordinates(recipe.maven, 3), "maven", with_version);
+  require(are_maven_coordinates(recipe.maven_imports, 3), "maven_imports", with_version);
+  require(are_maven_coordinates(recipe.maven_exclusions, 2), "maven_exclusions", "write each item as GROUP:ARTIFACT");
+}
+
+tl::expected<Recipe, std::vector<scenarios::Problem>> parse_recipe(const std::string& path, const std::string& text) {
+  const scenarios::Sources sources{{scenarios::parse_document(path, text)}};
+  const scenarios::Document& document = sources.files.front();
+  if (!document.problems.empty()) return tl::unexpected(document.problems);
+  Recipe recipe{std::filesystem::path(path).stem()};
+  scenarios::SectionReader reader(sources, {});
+  reader.read(recipe_options(), document.root, {1, 1}, &recipe, [&](const scenarios::Node::Entry& map) {
+    if (map.key != "timeouts") return false;
+    if (reader.expect_map(map.value, map.key, scenarios::place_of(map), "write `SETTING: {default: 30min}` for each"))
+      for (const scenarios::Node::Entry& each : map.value.entries)
+        reader.read(recipe_timeout_options(), each.value, scenarios::place_of(each),
+                    &recipe.timeouts.emplace_back(RecipeTimeout{each.key}));
+    return true;
+  });
+  if (reader.reported() == 0) check_recipe(recipe, document.root, reader);
+  if (reader.reported() != 0) return tl::unexpected(std::move(reader.problems()));
+  return recipe;
+}
+
+}  // namespace
+
+bool names_recipe_file(const std::string& use) { return mentions_any(use, {"/", "."}); }
+
+tl::expected<Recipe, std::vector<scenarios::Problem>> read_recipe(const std::string& use,
+                                                                  const std::string& directory) {
+  const auto refuse = [](std::string message, std::string hint) {
+    return tl::unexpected(std::vector<scenarios::Problem>{{.message = std::move(message), .hint = std::move(hint)}});
+  };
+  if (names_recipe_file(use)) {
+    const std::string path = (std::filesystem::path(directory) / use).lexically_normal();
+    const Result<std::string> text = scenarios::read_scenario_file(path);
+    if (text) return parse_recipe(path, *text);
+    return refuse(fmt::format("cannot read the recipe {}: {}", path, text.error().message),
+                  "its path is relative to the scenario's `directory`");
+  }
+  std::vector<std::string> names;
+  for (const auto& [name, text] : built_in_recipes()) {
+    if (name == use) return parse_recipe(name + ".yaml", text);
+    names.push_back(name);
+  }
+  const std::string near = scenarios::did_you_mean(use, names);
+  return refuse(fmt::format("there is no built-in recipe '{}'", use),
+                near.empty() ? fmt::format("write one of {}, or the path of a file", fmt::join(names, ", ")) : near);
+}
+
+}  // namespace wavetank::real

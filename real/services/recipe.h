@@ -1,0 +1,48 @@
+// Recipe: a data file that describes how to install, start and read one product, such as a database or a broker.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "scenarios/text/problem.h"
+#include "wavetank/option.h"
+
+namespace wavetank::real {
+
+/// A setting after which the product gives up on a client or on its data.
+struct RecipeTimeout {
+  std::string setting;
+  Duration value = {};  ///< the product's default; 0s: it never expires
+  Duration unit = 1_s;  ///< of a plain number in a property
+};
+
+struct Recipe {
+  std::string name;  ///< of a built-in recipe, or the stem of the file
+  std::string summary = {};
+  std::vector<std::string> programs = {};
+  std::vector<std::string> folders = {};  ///< patterns
+  std::vector<std::string> debian = {};
+  std::vector<std::string> conda_forge = {};
+  std::vector<std::string> maven = {};             ///< GROUP:ARTIFACT:VERSION
+  std::vector<std::string> maven_imports = {};     ///< likewise
+  std::vector<std::string> maven_exclusions = {};  ///< GROUP:ARTIFACT
+  uint32_t port = 0;
+  std::string ready = {};
+  bool cluster = false;
+  std::vector<std::string> properties = {};  ///< KEY=VALUE
+  std::string start = {};                    ///< a shell script
+  std::string read = {};                     ///< likewise; "": there is none
+  std::string format = "jsonl";
+  std::vector<RecipeTimeout> timeouts = {};
+};
+
+/// The text of each file in real/recipes, by its stem. The build generates this function.
+std::map<std::string, std::string> built_in_recipes();
+
+/// Whether the value of `use` is a path, and not the name of a built-in recipe.
+bool names_recipe_file(const std::string& use);
+/// `use` names a built-in recipe, or a file relative to `directory`. A problem has no `file` if no text was found.
+tl::expected<Recipe, std::vector<scenarios::Problem>> read_recipe(const std::string& use, const std::string& directory);
+
+}  // namespace wavetank::real
