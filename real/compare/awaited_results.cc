@@ -17,9 +17,8 @@ namespace {
 
 /// As in an outbox or a task queue.
 bool can_wait_in_store(const ApplicationSpec& spec, const Record& record) {
-  const auto is_store = [](const ServiceSpec& service) { return !service.command.empty(); };
   const auto holds_rows = [](const Stream& stream) { return stream.kind == Stream::Kind::kRows; };
-  const auto stores = std::ranges::count_if(spec.services, is_store);
+  const auto stores = std::ranges::count_if(spec.services, &ServiceSpec::has_process);
   const bool has_further_target = stores > 1 || std::ranges::any_of(spec.services, &ServiceSpec::http) ||
                                   std::ranges::count(record.exchanges, Operation::kWrite, operation_of) != 0;
   const Flow flow = flow_of(record);

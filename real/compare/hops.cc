@@ -337,7 +337,7 @@ std::vector<scenarios::FailureCause> causes_in_pipeline(const ApplicationSpec& s
 Flow::Names possible_writers(const ApplicationSpec& spec, const Flow& flow, const std::string& output) {
   const OutputSpec own = spec.output(output);
   Flow::Names writers = flow.with(spec.is_topic(own) ? &Flow::Links::writes : &Flow::Links::calls, output);
-  const std::string address = fmt::format("{} {} ", own.database, fmt::join(own.command, " "));
+  const std::string address = fmt::format("{} {} {} ", own.database, own.service, fmt::join(own.command, " "));
   for (const ServiceSpec& service : spec.services)
     for (const std::string& word : {" " + service.name + " ", "@" + service.name + "/",
                                     fmt::format(":{}/", service.port), fmt::format(" {} ", service.port)})

@@ -18,6 +18,7 @@ namespace {
 
 /// By its name or its port.
 bool names_service(const OutputSpec& output, const ServiceSpec& service) {
+  if (!output.service.empty()) return output.service == service.name;
   const auto words = [](std::string text) {
     std::ranges::replace_if(
         text, [](unsigned char c) { return std::isalnum(c) == 0; }, ' ');
@@ -36,7 +37,8 @@ bool names_service(const OutputSpec& output, const ServiceSpec& service) {
 std::vector<std::string> readers_of_service(const ServiceSpec& service, const ApplicationSpec& spec,
                                             const std::vector<const ServiceSpec*>& stores) {
   const bool shares_files =
-      fmt::format("{} {}", service.command, service.env).find("WAVETANK_SHARED") != std::string::npos;
+      fmt::format("{} {} {}", service.command, service.env, service.properties).find("WAVETANK_SHARED") !=
+      std::string::npos;
   std::vector<std::string> named;
   std::vector<std::string> possible;
   for (const OutputSpec& output : spec.outputs) {

@@ -27,16 +27,15 @@ std::string keys_of_runs(const scenarios::Scenario& given) {
   ApplicationSpec& spec = *application_of(scenario);
   spec.clients.clear();
   spec.known_failures.clear();
-  std::erase_if(spec.outputs, [](const OutputSpec& output) {
-    return output.database.empty() && output.file.empty() && output.command.empty();
-  });
+  std::erase_if(spec.outputs, [](const OutputSpec& output) { return !output.is_store(); });
   for (OutputSpec& output : spec.outputs)
     output = {.name = output.name,
               .database = output.database,
               .query = output.query,
               .file = output.file,
               .command = output.command,
-              .env = output.env};
+              .env = output.env,
+              .service = output.service};
   // Relative paths are the same in a reproducer, and in another checkout.
   return scenarios::write_scenario(scenario, std::filesystem::absolute(spec.directory));
 }

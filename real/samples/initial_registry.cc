@@ -47,7 +47,7 @@ tl::expected<void, scenarios::Problem> add_dumped_ids(const OriginalSample& samp
 
 tl::expected<SchemaRegistry, scenarios::Problem> initial_registry(const ApplicationSpec& spec) {
   const auto service = std::ranges::find(spec.services, true, &ServiceSpec::schema_registry);
-  if (service == spec.services.end() || !service->command.empty()) return {};
+  if (service == spec.services.end() || service->has_process()) return {};
   auto registry = read_registry(service->schemas);
   const auto schemas = read_schemas(spec);
   if (!registry || !schemas) return tl::unexpected(registry ? schemas.error() : registry.error());

@@ -34,7 +34,7 @@ InputUrl parse_input_url(std::string_view url) {
 std::string role_serving(const ApplicationSpec& spec, const Alias& address) {
   const std::vector<ProgramSpec> programs = spec.all_programs();
   for (const ServiceSpec& service : spec.services)
-    if (!service.command.empty() && std::ranges::count(aliases_of(service), address) != 0) return service.name;
+    if (service.has_process() && std::ranges::count(aliases_of(service), address) != 0) return service.name;
   for (const ProgramSpec& program : programs)
     if (program.port != 0 ? std::ranges::count(aliases_of(program), address) != 0
                           : address.host == program.name || (address.host == "localhost" && programs.size() == 1))

@@ -57,7 +57,7 @@ SearchSubject completed(SearchSubject subject) {
   subject.backlog = variations_of(subject.scenario).input(subject.scenario) == Variations::Input::kBacklog;
   if (const ApplicationSpec* const spec = application_of(subject.scenario))
     for (const ServiceSpec& service : spec->services)
-      if (Profile::Role* const role = subject.profile.role(service.name); role != nullptr && service.command.empty())
+      if (Profile::Role* const role = subject.profile.role(service.name); role != nullptr && !service.has_process())
         role->kind = Profile::Role::Kind::kEndpoint;
   for (const FaultAdapter* adapter : fault_adapters()) adapter->complete(subject);
   return subject;
