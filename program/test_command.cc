@@ -15,6 +15,7 @@
 #include "io/output_file.h"
 #include "program/application_test.h"
 #include "program/commands.h"
+#include "program/recipe_commands.h"
 #include "real/application/without_kafka.h"
 #include "real/flink/installation.h"
 #include "real/run/virtual_time.h"
@@ -40,6 +41,8 @@ struct TestRequest {
   std::string rate;
   real::ApplicationSpec application;
   std::string file;
+  std::string install_recipe;
+  std::string show_recipe;
   bool check = false;
   bool install = false;
   std::string install_flink;  ///< a version
@@ -109,7 +112,10 @@ void describe_test(CLI::App& command, TestRequest& own, Request& request, Option
       ->type_name("");
   describe_application(command, own);
   describe_flink_job(command, own);
-  command.add_flag("--check", own.check, "Only check that this machine has all that a test needs");
+  command.add_flag("--check", own.check, "Only check that this machine has all that a test, or the scenario, needs");
+  add_text(command, "--show-recipe", own.show_recipe, "NAME", "Print the built-in recipe of a service, to copy it");
+  add_text(command, "--install-recipe", own.install_recipe, "NAME|FILE",
+           "Download a recipe's product with Maven or micromamba into the user's cache");
   command.add_flag("--install-kafka", own.install, "Download Kafka with Maven into the user's cache");
   add_text(command, "--install-flink", own.install_flink, "VERSION", "Download Flink 1.20 or 2 likewise");
   add_settings(command, request);
@@ -150,8 +156,11 @@ void describe_test(CLI::App& command, TestRequest& own, Request& request, Option
 
 std::string check_test(const Request& request, const TestRequest& own) {
   if (!own.install_flink.empty()) return request.paths.empty() ? "" : "--install-flink takes only a version";
+  if (!own.install_recipe.empty() || !own.show_recipe.empty())
+    return request.paths.empty() ? "" : "--install-recipe and --show-recipe take only a recipe";
+  if (own.check && !own.install && own.inputs.empty() && !own.application.flink.given()) return "";
   if (own.check || own.install)
-    return request.paths.empty() ? "" : "--check and --install-kafka take no scenario or command";
+    return request.paths.empty() ? "" : "--check takes only a scenario, and --install-kafka no scenario or command";
   for (const CLI::Option* option : own.describing)
     if (option->count() > 0 && option->get_group() == kFlinkOptionGroup && !own.application.flink.given())
       return option->get_name() + " needs --flink JAR";
@@ -260,6 +269,9 @@ int test_command_line(const Request& request, const TestRequest& own) {
 
 int run_test(Request request, const TestRequest& own) {
   request.real.testing = true;
+  if (!own.show_recipe.empty()) return show_recipe(own.show_recipe);
+  if (!own.install_recipe.empty()) return install_recipe(own.install_recipe);
+  if (own.check && !request.paths.empty()) return check_for_scenarios(request);
   request.real.deterministic |= own.application.flink.given() && request.check_determinism > Probability::never();
   for (const std::string_view name : {"Kafka", "Flink"}) {
     if (name == "Kafka" ? !own.install : own.install_flink.empty()) continue;
@@ -283,6 +295,7 @@ int run_test(Request request, const TestRequest& own) {
   const Result<void> exact = real::check_virtual_time();
   say(exact ? "It also supports --deterministic.\n"
             : escape::terminal("It does not support --deterministic: " + exact.error().message) + ".\n");
+  say(state_of_recipes());
   return kHeld;
 }
 
