@@ -5,6 +5,7 @@
 #include "real/application/without_kafka.h"
 #include "real/reference/fault_free_runs.h"
 #include "real/reference/runtime.h"
+#include "real/services/recipe_services.h"
 
 namespace wavetank::real {
 
@@ -20,6 +21,11 @@ SearchSubject subject_of(const FaultFreeOutcome& outcome, const Setup& setup) {
   for (const RoleSetup& role : setup.roles)
     if (role.is_service()) subject.services.push_back(role.role);
   subject.timeouts = client_timeouts(records.steady.front(), setup.roles);
+  if (const ApplicationSpec* const spec = application_of(outcome.scenario))
+    for (const ServiceSpec& service : spec->services)
+      for (const ServiceTimeout& each : timeouts_of_service(service))
+        subject.timeouts.push_back({ClientTimeout::Kind::kService, service.name, each.setting, each.value,
+                                    (each.overridden ? "a property of " : "the default of ") + service.name});
   return subject;
 }
 

@@ -24,9 +24,17 @@ void add_cut_servers(OutageSet& outages) {
       return step.peer == servers && step.is_steady() && step.period < kLongestPeriodOfWork;
     };
     const bool broker = role.kind == Profile::Role::Kind::kBroker;
-    if (broker || (role.kind == Profile::Role::Kind::kService && std::ranges::any_of(whole.steps, works_with_it)))
+    if (!broker && (role.kind != Profile::Role::Kind::kService || std::ranges::none_of(whole.steps, works_with_it)))
+      continue;
+    const auto add = [&](const ClientTimeout* timeout) {
       outages.add(whole, "all workers are cut off from " + (broker ? "the brokers" : servers),
-                  {"outage", {}, "partition", {{"groups", {"workers", servers}}}}, nullptr);
+                  {"outage", {}, "partition", {{"groups", {"workers", servers}}}}, timeout);
+    };
+    for (const ClientTimeout& timeout : outages.subject().timeouts)
+      if (timeout.kind == ClientTimeout::Kind::kService && timeout.role == role.name &&
+          timeout.value >= kShortestLongTimeout && outages.can_outlast(timeout))
+        add(&timeout);
+    add(nullptr);
   }
 }
 
@@ -88,10 +96,11 @@ std::vector<std::string> untried_outages(const SearchSubject& subject, Duration 
         fmt::format("Not tried, because long outages need --deterministic: {}.", fmt::join(faults, "; ")));
   for (const ClientTimeout& timeout : subject.timeouts)
     if (!OutageSet(subject, longest).can_outlast(timeout) && timeout.value >= kShortestLongTimeout)
-      sentences.push_back(
-          fmt::format("{} may limit the outage that {} survives. Testing that needs --longest-outage {}.",
-                      timeout.text(), subject.profile.programs.empty() ? "the application" : timeout.role,
-                      format_option(timeout.value + kBeyondTimeout)));
+      sentences.push_back(fmt::format(
+          "{} may limit the outage that {} survives. Testing that needs --longest-outage {}.", timeout.text(),
+          subject.profile.programs.empty() || timeout.kind == ClientTimeout::Kind::kService ? "the application"
+                                                                                            : timeout.role,
+          format_option(timeout.value + kBeyondTimeout)));
   return sentences;
 }
 

@@ -10,9 +10,9 @@
 namespace wavetank::real {
 
 struct ClientTimeout {
-  enum class Kind : uint8_t { kTransaction, kDelivery, kPollInterval };
+  enum class Kind : uint8_t { kTransaction, kDelivery, kPollInterval, kService };
   Kind kind = Kind::kTransaction;
-  std::string role;  ///< of the program that has it
+  std::string role;  ///< of the program or the service that has it
   std::string setting;
   Duration value;
   std::string source;  ///< "from the requests", "the client's default", "from app.properties"

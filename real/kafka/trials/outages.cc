@@ -17,6 +17,7 @@ faults::Fault lost_writes(const Profile::Step& step) {
 
 void add_beyond(OutageSet& outages, const ClientTimeout& timeout, const Profile& program) {
   using enum ClientTimeout::Kind;
+  if (timeout.kind == kService) return;
   if (timeout.value < kShortestLongTimeout && (timeout.kind != kTransaction || program.in_group)) return;
   const Profile::Step* const write = program.step("Produce");
   const Profile::Step* const commit = program.commit();
