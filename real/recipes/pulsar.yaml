@@ -26,7 +26,7 @@ start: |
   } &
   # Without isolation, a node has no host name of its own.
   [ "$(uname -n)" = "$WAVETANK_NODE" ] && address=$WAVETANK_NODE || address=localhost
-  set -- -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1
+  set -- -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dlog4j2.level=WARN -Dlog4j2.disableJmx=true
   for package in java.io java.nio sun.net sun.nio.ch jdk.internal.misc jdk.internal.platform; do
     set -- "$@" --add-opens "java.base/$package=ALL-UNNAMED"
   done

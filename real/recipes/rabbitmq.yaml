@@ -12,8 +12,7 @@ properties:
 start: |
   export HOME="$WAVETANK_DATA" RABBITMQ_MNESIA_BASE="$WAVETANK_DATA/db" RABBITMQ_LOG_BASE="$TMPDIR" RABBITMQ_LOGS=-
   export RABBITMQ_CONFIG_FILE="$TMPDIR/rabbitmq.conf" RABBITMQ_ENABLED_PLUGINS_FILE="$WAVETANK_DATA/plugins"
-  # Erlang's idle schedulers would spin.
-  export RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS="-setcookie wavetank +sbwt none +sbwtdcpu none +sbwtdio none"
+  export RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS="-setcookie wavetank"
   export RABBITMQ_NODENAME="rabbit@$WAVETANK_NODE"
   # Without isolation, a node has no host name of its own.
   [ "$(uname -n)" = "$WAVETANK_NODE" ] || RABBITMQ_NODENAME=rabbit@localhost

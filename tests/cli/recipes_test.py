@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Recipes of services: their files, their errors, and finding their products. Usage: recipes_test.py BINARY CATALOGUE."""
+"""Recipes of services: their files, their errors, and finding products. Usage: recipes_test.py BINARY CATALOGUE."""
 
 import json
 import os
@@ -103,8 +103,8 @@ class RecipesTest(unittest.TestCase):
         settings = ["--set=services.queue.home=product", "--set=services.queue.properties=[replaced=2, added=3]",
                     "--set=outputs={shipped: {service: queue, query: ship-1.jsonl}}"]
         self.assertIn("This machine can test shop.yaml", self.wavetank(0, "test", "--check", "shop.yaml", *settings))
-        self.wavetank(1, "test", "shop.yaml", "--deterministic", "--json", "run.json", *settings, "--set=faults=[{on: "
-                      "{message: service.acknowledge, by: ship, nth: 4, after: 10ms}, kill: here, restart_after: 200ms}]")
+        kill = "{on: {message: service.acknowledge, by: ship, nth: 4, after: 10ms}, kill: here, restart_after: 200ms}"
+        self.wavetank(1, "test", "shop.yaml", "--deterministic", "--json=run.json", f"--set=faults=[{kill}]", *settings)
         run = json.loads((self.folder / "run.json").read_text())["runs"][-1]
         self.assertEqual(sum(finding.get("lost", 0) for finding in run["findings"]), 1)
         self.assertIn("exactly the run", self.wavetank(1, "test", run["reproducer"]))
