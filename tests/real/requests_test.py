@@ -48,7 +48,7 @@ class RequestsTest(unittest.TestCase):
         insert = ("WITH o AS (INSERT INTO orders SELECT * FROM json_populate_record(null::orders, '$(cat)') "
                   "RETURNING *) INSERT INTO outbox (id, event) SELECT id, to_json(o) FROM o")
         rows = {"file": str(EXAMPLES / "postgres-http/orders.jsonl"), "records": 30, "unique": "id",
-                "command": ["sh", "-c", f'psql -X -h localhost -U shop postgres -c "{insert}"']}
+                "command": ["sh", "-c", f'psql -X -h localhost -U postgres -c "{insert}"']}
         run = self.last_run(0, "outbox", f"inputs.checkout={json.dumps(rows)}",
                             "faults=[{at: 2s, kill: postgres, restart_after: 1s}]")
         self.assertIn("not acknowledged", " ".join(run["caveats"]))

@@ -6,7 +6,7 @@ from http.server import BaseHTTPRequestHandler, HTTPServer
 import psycopg2  # type: ignore[import]
 from confluent_kafka import Producer  # type: ignore[import]
 
-database = psycopg2.connect("postgresql://shop@localhost:5432/postgres")
+database = psycopg2.connect("postgresql://postgres@localhost:5432/postgres")
 database.autocommit = True
 cursor = database.cursor()
 cursor.execute("CREATE TABLE IF NOT EXISTS orders (id text PRIMARY KEY, cents int)")

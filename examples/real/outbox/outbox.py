@@ -22,13 +22,13 @@ def is_record(message: Message) -> bool:
 
 
 def postgres() -> Any:
-    database = psycopg2.connect("postgresql://shop@localhost:5432/postgres")
+    database = psycopg2.connect("postgresql://postgres@localhost:5432/postgres")
     database.autocommit = True
     return database.cursor()
 
 
 def mariadb() -> Any:
-    return pymysql.connect(host="127.0.0.1", user="root", database="shop", autocommit=True).cursor()
+    return pymysql.connect(host="127.0.0.1", user="root", database="test", autocommit=True).cursor()
 
 
 def setup() -> None:

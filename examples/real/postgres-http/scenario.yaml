@@ -6,7 +6,7 @@ workers:
 inputs:
   shop.orders: {file: orders.jsonl, records: 200, unique: id}
 services:
-  postgres: {command: [sh, postgres.sh], port: 5432, ready: ready to accept connections}
+  postgres: {use: postgresql}
   shipping: {http: true, port: 8080}
 outputs:
-  orders: {database: "postgresql://shop@localhost:5432/postgres", guarantee: exactly_once}
+  orders: {database: "postgresql://postgres@localhost:5432/postgres", guarantee: exactly_once}

@@ -17,7 +17,7 @@ def is_record(message: Message) -> bool:
 
 def main() -> None:
     commit_first = "--commit-first" in sys.argv
-    database = psycopg2.connect("postgresql://shop@localhost:5432/postgres")
+    database = psycopg2.connect("postgresql://postgres@localhost:5432/postgres")
     database.autocommit = True
     cursor = database.cursor()
     cursor.execute("CREATE TABLE IF NOT EXISTS orders (id text PRIMARY KEY, cents int, at timestamptz DEFAULT now())")

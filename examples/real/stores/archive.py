@@ -20,7 +20,7 @@ def is_record(message: Message) -> bool:
 
 def main() -> None:
     commit_first = "--commit-first" in sys.argv
-    table = pymysql.connect(host="mariadb", user="shop", database="shop", autocommit=True).cursor()
+    table = pymysql.connect(host="mariadb", user="shop", database="test", autocommit=True).cursor()
     table.execute("CREATE TABLE IF NOT EXISTS orders (id varchar(40) PRIMARY KEY, cents int)")
     # Without the journal, a kill of MongoDB loses writes that it has acknowledged.
     collection = pymongo.MongoClient("mongodb://mongodb/?journal=true").shop.orders
