@@ -12,7 +12,8 @@ import unittest
 from pathlib import Path
 
 BINARY = os.path.abspath(sys.argv[1])
-BUILT_IN = sorted((Path(__file__).resolve().parents[2] / "real/recipes").glob("*.yaml"))
+ROOT = Path(__file__).resolve().parents[2]
+BUILT_IN = sorted((ROOT / "real/recipes").glob("*.yaml"))
 HAS_NAMESPACES = subprocess.run(
     "PATH=$PATH:/usr/sbin unshare -Urnpf --mount-proc ip link add name one type veth", shell=True, check=False,
     capture_output=True).returncode == 0
@@ -96,6 +97,16 @@ class RecipesTest(unittest.TestCase):
             self.assertRegex(text, r"sudo apt-get install own-queue, or wavetank test --install-recipe \S*/own.yaml")
         (self.folder / "own.yaml").write_text(OWN.replace("[own-queue]", "[sh]") + "maven: ['a:b:1']\n")
         self.assertIn("# from Maven Central", self.wavetank(2, "test", "--check", "shop.yaml"))
+
+    def test_the_stored_run_of_each_example_shows_its_mistake(self):
+        for example, damage, cause in (
+                ("celery", "lost", "early-ack"),
+                ("zookeeper", "doubled", "repeated-effect")):
+            record = ROOT / f"tests/real/records/example-{example}.record.jsonl.gz"
+            self.wavetank(1, "report", record, "--fail-on-verdict", "--json=run.json")
+            run = json.loads((self.folder / "run.json").read_text())["runs"][0]
+            self.assertGreater(sum(finding.get(damage, 0) for finding in run["findings"]), 0, example)
+            self.assertEqual(run["real"]["cause"]["pattern"], cause, example)
 
     @unittest.skipUnless(HAS_NAMESPACES, "needs user namespaces and iproute2")
     def test_a_team_s_recipe_runs_with_overrides_and_its_record_opens_without_it(self):
