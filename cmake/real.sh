@@ -170,15 +170,33 @@ real_flink() {
   python3 -B tests/real/flink_jobs.py build/release/wavetank "$@"
 }
 
-# Two scenarios on a real Kafka. They cover what the stand-in of `./dev test` replaces: the sandbox, the sockets and the clients.
+# Two scenarios on a real Kafka, and one recipe. They cover what the stand-in of `./dev test` replaces: the sandbox, the
+# sockets and the clients.
 real_short() {
   # shellcheck disable=SC2154 # ./dev sets packages
-  need "${packages[@]}" && with_kafka && with_python_clients || return
+  need "${packages[@]}" redis-server && with_kafka && with_python_clients || return
   compile release "wavetank" wavetank || return 1
+  step "the recipe of Redis, under a kill" python3 -B tests/real/recipes_test.py build/release/wavetank -k redis || return 1
   step "a kill, on a real Kafka" python3 -B tests/real/kafka_test.py build/release/wavetank \
     KafkaTest.test_a_kill_within_a_transaction_loses_and_duplicates_nothing || return 1
   step "the README's failure and its replay, in virtual time" python3 -B tests/real/kafka_test.py build/release/wavetank \
     KafkaTest.test_the_failure_of_the_readme_is_exact_and_replays
+}
+
+# The arguments select tests, as in `-k celery`.
+real_recipes() {
+  local name libraries=$PWD/build/real/recipe-libraries
+  need "${packages[@]}" postgresql mariadb-server-core mariadb-client-core redis-server nats-server curl && with_kafka || return
+  compile release "wavetank" wavetank || return 1
+  for name in rabbitmq zookeeper; do
+    step "installing $name" build/release/wavetank test --install-recipe "$name" || return 1
+  done
+  for name in celery zookeeper; do
+    step "installing the client of the example $name" python3 -m pip install --upgrade --target "$libraries" \
+      -r "examples/real/$name/requirements.txt" || return 1
+  done
+  step "the recipes and their examples" env PYTHONPATH="$libraries" python3 -B tests/real/recipes_test.py \
+    build/release/wavetank "$@"
 }
 
 real_power() {
@@ -230,6 +248,7 @@ real() {
     '' | --sweeps | --search) ;;
     --short) real_short; return ;;
     --power) real_power; return ;;
+    --recipes) real_recipes "${@:2}"; return ;;
     --servers) real_servers "${@:2}"; return ;;
     --plans) fidelity --measure; return ;;
     --clients) real_clients "${@:2}"; return ;;
