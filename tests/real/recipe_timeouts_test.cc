@@ -3,6 +3,7 @@
 
 #include "real/record/steps.h"
 #include "real/search/outages.h"
+#include "real/search/profile.h"
 #include "real/services/recipe_services.h"
 
 namespace wavetank::real {
