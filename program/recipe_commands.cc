@@ -22,7 +22,7 @@ namespace {
 int refuse_recipe(const std::vector<scenarios::Problem>& problems) {
   if (problems.front().file.empty())
     return real_failure({ErrorCode::kInvalid, problems.front().message, problems.front().hint});
-  complain({.problems = problems});
+  complain(LoadedScenarios{.problems = problems});
   return kUsageError;
 }
 
