@@ -19,7 +19,8 @@ struct SearchContext {
   TrialBoard board;
   Agenda agenda;
   SearchResult result = {};
-  uint32_t refusals = 0;  ///< of snapshots
+  uint32_t refusals = 0;  ///< of snapshots, since a branch last ended
+  bool has_told_refusal = false;
 
   Duration elapsed() const { return scenarios::wall_clock() - settings.began; }
   bool is_interrupted() const { return options.stop != nullptr && *options.stop != 0; }

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <utility>
 
 #include "real/judge/judge.h"
 #include "real/run/machines.h"
@@ -119,11 +120,12 @@ void RunBatch::take_refusal(const Job& job, const BranchedRun::Ending& ending) {
     for (size_t& each : group) each = job.entries[each];
     waiting_.push_front(std::move(group));
   }
-  if (context_.refusals++ != 0) return;
+  ++context_.refusals;
+  if (std::exchange(context_.has_told_refusal, true)) return;
   std::string reason = ending.record.error().message;
   if (reason.starts_with(supervisor::kNoSnapshot)) reason.erase(0, supervisor::kNoSnapshot.size());
   context_.tell(context_.result.summary.limits.emplace_back(
-      fmt::format("Faults get fresh runs, which are slower, because the run cannot be branched: {}.", reason)));
+      fmt::format("Some faults get fresh runs, which are slower, because the run cannot be branched: {}.", reason)));
 }
 
 void RunBatch::take_endings(Job& job, const Take& take) {
@@ -139,6 +141,7 @@ void RunBatch::take_endings(Job& job, const Take& take) {
         continue;
       }
       is_done_[index] = true;
+      if (job.entries.size() > 1) context_.refusals = 0;
       ++context_.result.summary.timelines;
       take(index, judge_branch(*context_.settings.experiment_of(entries_[index].scenario), *ending.record));
     }

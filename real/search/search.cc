@@ -72,6 +72,7 @@ Result<std::vector<scenarios::SearchedFault>> search_outages(SearchContext& stan
   Result<SearchContext> own = open_search(standard.subject, settings, {std::move(trials)});
   if (!own) return tl::unexpected(own.error());
   own->refusals = standard.refusals;
+  own->has_told_refusal = standard.has_told_refusal;
   if (settings.max_fail > 0 && own->agenda.standard_count() > 0)
     own->tell(fmt::format("Trying {}, for up to {}.", quantity(own->agenda.standard_count(), "long outage"),
                           format_option(settings.outage_budget)));

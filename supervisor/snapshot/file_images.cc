@@ -37,7 +37,11 @@ void FileImages::keep(const io::Descriptor& file, const std::string& owner) {
     nameless_[id] = reopen(file, O_RDONLY);
     return;
   }
-  if (is_of_a_process(link_target(link_to(file)))) refuse("which belongs to a process");
+  if (const std::string path = link_target(link_to(file)); is_of_a_process(path)) {
+    if (path.substr(path.find('/', std::strlen("/proc/")) + 1) != "fd") refuse("which belongs to a process");
+    descriptor_folders_[id] = path;
+    return;
+  }
   if (S_ISFIFO(status.st_mode)) refuse("a pipe outside WAVETANK_DATA and TMPDIR");
   if (S_ISBLK(status.st_mode) || (S_ISCHR(status.st_mode) && major(status.st_rdev) != MEM_MAJOR)) refuse("a device");
   if (S_ISREG(status.st_mode) && (::fcntl(file.number(), F_GETFL) & O_ACCMODE) != O_RDONLY)
@@ -58,6 +62,8 @@ const io::Descriptor& FileImages::memory_of(FileId file) {
 
 void FileImages::restore_others(FileHandles& handles) const {
   for (const auto& [id, file] : of_host_) handles[id] = duplicate(file.number());
+  for (const auto& [id, path] : descriptor_folders_)
+    handles[id] = opened(::open(path.c_str(), O_PATH | O_CLOEXEC), "open the descriptors of a process");
   for (const FileHandles* files : {&nameless_, &memory_})
     for (const auto& [id, file] : *files) copy_contents(file, handles[id] = file_in_memory());
 }

@@ -9,7 +9,7 @@
 namespace wavetank::supervisor {
 
 /// A file of the run's folder is restored with that folder, and one without a name is copied. Any other is the host's,
-/// and must not change.
+/// and must not change. The folder /proc/PID/fd is opened again, because Java and Python read it to start a process.
 class FileImages {
  public:
   FolderImage& folder() { return folder_; }
@@ -22,12 +22,13 @@ class FileImages {
   /// For shared memory that no descriptor reaches. The caller writes its contents to the result.
   const io::Descriptor& memory_of(FileId file);
 
-  /// Adds a handle of each file that is not in the run's folder.
+  /// Adds a handle of each file that is not in the run's folder. The processes must exist already.
   void restore_others(FileHandles& handles) const;
 
  private:
   FolderImage folder_;
   FileHandles of_host_;
+  std::map<FileId, std::string> descriptor_folders_;
   FileHandles nameless_;
   FileHandles memory_;
 };

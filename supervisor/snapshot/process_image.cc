@@ -168,7 +168,6 @@ void ProcessImage::arrange_descriptors(Injection& calls) const {
 }
 
 void ProcessImage::restore(const Resources& resources) const {
-  fork_mould();
   std::vector<int> sent;
   for (const OpenDescriptor& each : descriptors_) sent.push_back(resources.descriptions[each.description].number());
   const auto send_too = [&](const io::Descriptor& file) {

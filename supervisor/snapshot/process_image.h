@@ -35,7 +35,9 @@ class ProcessImage {
   void find_mappings(const std::set<FileId>& of_supervisor, FileImages& files);
   /// The process cannot go on afterwards.
   void capture(FileImages& files);
-  /// The old ids must be free.
+  /// Creates the process again, with one thread and no descriptor. The old ids must be free.
+  void fork_mould() const;
+  /// After fork_mould().
   void restore(const Resources& resources) const;
 
  private:
@@ -51,7 +53,6 @@ class ProcessImage {
   };
 
   void add_descriptor(int number, Descriptions& descriptions);
-  void fork_mould() const;
   void send_descriptors(const std::vector<int>& numbers) const;
   void arrange_descriptors(Injection& calls) const;
 

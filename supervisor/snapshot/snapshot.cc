@@ -1,4 +1,4 @@
-// The order of a restore: files, descriptions, the supervisor's descriptors, and then the processes.
+// The order of a restore: the folder, empty processes, other files, descriptions, and then each process's state.
 #include "supervisor/snapshot/snapshot.h"
 
 #include <fcntl.h>
@@ -81,6 +81,7 @@ void Snapshot::restore() {
   SocketImages::Rebuilt sockets;
   const auto bind = [&](FileId file) { return descriptions_.sockets().rebuild_bound_to(file, sockets); };
   const dev_t folder = files_.folder().restore(FolderSpace::mount_options(kernel_.options.folder_size), bind, handles);
+  for (const ProcessImage& process : processes_) process.fork_mould();
   files_.restore_others(handles);
   segments_.restore();
   const std::vector<io::Descriptor> made = descriptions_.rebuild(handles, std::move(sockets));

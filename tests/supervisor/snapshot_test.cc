@@ -59,6 +59,13 @@ void keep_files() {
   });
 }
 
+void keep_the_list_of_descriptors() {
+  for (const auto& entry : std::filesystem::directory_iterator("/proc/self/fd")) {
+    note(entry.path().filename().string(), 0);
+    pause_briefly();
+  }
+}
+
 void keep_shared_memory() {
   const int file = put_text("/dev/shm/mapped", std::string(4096, '\0'));
   const int nameless = ::memfd_create("shared", 0);
@@ -176,8 +183,8 @@ void keep_threads_and_signals() {
 }
 
 TEST_F(Supervised, a_run_that_is_rewound_every_millisecond_is_the_same_run) {
-  for (const auto probe :
-       {keep_files, keep_shared_memory, keep_epoll_events, keep_unix_sockets, keep_threads_and_signals})
+  for (const auto probe : {keep_files, keep_the_list_of_descriptors, keep_shared_memory, keep_epoll_events,
+                           keep_unix_sockets, keep_threads_and_signals})
     for (uint64_t seed = 1; seed <= 2; ++seed) {
       const Observed fresh = as_program(probe, {.seed = seed, .keep_steps = true});
       const Observed rewound = as_program(probe, {.seed = seed, .keep_steps = true, .rewind_period = 1_ms});
@@ -241,6 +248,15 @@ TEST_F(Supervised, a_power_failure_in_a_branch_undoes_what_was_not_synced_before
     outcomes.insert(fresh);
   }
   EXPECT_TRUE(outcomes.contains("f=3 g=ENOENT ") || outcomes.contains("f=3 g=EBADF "));
+}
+
+TEST_F(Supervised, a_process_that_lists_its_descriptors_does_not_refuse_a_snapshot) {
+  const Observed observed = as_harness([] {
+    spawn([] { ::open("/proc/self/fd", O_RDONLY), ::pause(); });
+    sleep_for(1_s);
+    branch(2);
+  });
+  EXPECT_EQ(observed.error, "");
 }
 
 TEST_F(Supervised, state_that_a_snapshot_cannot_hold_refuses_it_with_the_reason) {
