@@ -270,6 +270,7 @@ SystemKind make_application_kind() {
   events.insert(events.begin(), EventType{.name = "marked", .summary = "A process printed `WAVETANK event marked`."});
   std::vector<MessageName> messages;
   for (const ServiceStepName& step : kServiceStepNames) messages.push_back({step.name});
+  messages.insert(messages.end(), {{kServiceCommit}, {kServiceCommitted}});
   SystemKind kind = system_kind<ApplicationSystem>("application", std::move(events), std::move(messages));
   kind.vocabulary = faults::with_wire_steps(kind.vocabulary);
   kind.summary = "An existing application, which `wavetank test` runs with real brokers and services.";

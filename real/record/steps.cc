@@ -68,9 +68,20 @@ std::optional<InputStep> ServiceSteps::step_of(const Exchange& message, bool bet
   return step;
 }
 
+std::string_view ServiceSteps::commit_step_of(const Exchange& message) const {
+  const auto known = conversations_.find(message.connection);
+  if (known == conversations_.end() || message.api.empty() || !message.inputs.empty()) return {};
+  const std::string_view possible = message.reply ? kServiceCommitted : kServiceCommit;
+  return known->second.next_commit_step == possible ? possible : std::string_view();
+}
+
 void ServiceSteps::note(const Exchange& message) {
   if (message.inputs.empty() && !conversations_.contains(message.connection)) return;
   Conversation& own = conversations_[message.connection];
+  if (const std::string_view step = commit_step_of(message); !step.empty())
+    own.next_commit_step = step == kServiceCommit ? kServiceCommitted : std::string_view();
+  else if (!message.reply && !message.inputs.empty())
+    own.next_commit_step = kServiceCommit;
   if (!message.reply) {
     own.written = message.inputs;
     own.answered = false;

@@ -61,6 +61,9 @@ struct ServiceStepName {
 inline constexpr ServiceStepName kServiceStepNames[] = {{InputStep::Kind::kWrite, "service.write"},
                                                         {InputStep::Kind::kDeliver, "service.deliver"},
                                                         {InputStep::Kind::kAcknowledge, "service.acknowledge"}};
+/// The client's next message without an id on the connection of a write, and the reply to it. They only place faults.
+inline constexpr std::string_view kServiceCommit = "service.commit";
+inline constexpr std::string_view kServiceCommitted = "service.committed";
 
 /// Follows the connections to services message by message, so that a run can aim a fault at the step that steps_of()
 /// later finds. An exchange without an `api` continues the one before it.
@@ -69,6 +72,8 @@ class ServiceSteps {
   /// The step that `message` would be next, without its outcome and index. `between_members`: both of its nodes belong
   /// to one service, which makes each message with an id a write.
   std::optional<InputStep> step_of(const Exchange& message, bool between_members) const;
+  /// kServiceCommit or kServiceCommitted if `message` would be that next, and otherwise "".
+  std::string_view commit_step_of(const Exchange& message) const;
   /// Takes each message in its order, with its treatment.
   void note(const Exchange& message);
 
@@ -77,6 +82,7 @@ class ServiceSteps {
     std::vector<uint32_t> written;  ///< by the client's latest message; a reply that repeats them delivers nothing
     bool answered = false;
     std::vector<uint32_t> unacknowledged;
+    std::string_view next_commit_step;
   };
 
   std::vector<uint32_t> delivered_by(const Exchange& message) const;

@@ -352,6 +352,7 @@ std::vector<std::string_view> ProcessCluster::names_of(const Exchange& exchange)
   const bool between_members = specs_[exchange.client].role == specs_[exchange.server].role;
   if (const std::optional<InputStep> step = service_steps_.step_of(exchange, between_members))
     names.push_back(std::ranges::find(kServiceStepNames, step->kind, &ServiceStepName::kind)->name);
+  if (const std::string_view step = service_steps_.commit_step_of(exchange); !step.empty()) names.push_back(step);
   return names;
 }
 

@@ -70,6 +70,7 @@ std::string_view api_of(const std::string& name, const Setup& setup) {
 std::string wrong_with_message(const std::string& name, const Setup& setup) {
   if (std::ranges::count(faults::kInferredSteps, name) != 0 || !api_of(name, setup).empty()) return {};
   if (std::ranges::count(kServiceStepNames, name, &ServiceStepName::name) != 0) return {};
+  if (name == kServiceCommit || name == kServiceCommitted) return {};
   std::set<std::string_view> names;
   for (const ProtocolStep& step : setup.steps) names.insert({step.request, step.reply});
   names.erase("");

@@ -1,5 +1,6 @@
 // A link has a step for each thing that it does with the input's ids. Its other requests are one more step, if they are
-// common: the BEGIN and COMMIT around an INSERT are, and a rare heartbeat between publishes is not.
+// common: the BEGIN and COMMIT around an INSERT are, and a rare heartbeat between publishes is not. Those
+// requests are numbered within one record. A batch has no fixed numbers, so its commit is a step of its own.
 #include "real/search/service_steps.h"
 
 #include <map>
@@ -11,6 +12,8 @@ namespace {
 
 /// Requests without an id are common if there is one for so many with an id.
 constexpr size_t kCommonRequests = 10;
+/// A commit follows the last reply within this time. A heartbeat comes at any time.
+constexpr Duration kPromptCommit = 50_ms;
 
 /// The messages between the nodes of two roles.
 struct LinkTraffic {
@@ -18,10 +21,45 @@ struct LinkTraffic {
   std::map<InputStep::Kind, std::vector<const Exchange*>> with_ids;
   Time last_reply = Time{INT64_MIN};
   size_t answered_writes = 0;
+  std::vector<const Exchange*> batch_commits;  ///< each ends a burst of writes for several inputs
+};
+
+/// The writes on one connection since its last commit.
+struct OpenBatch {
+  std::vector<uint32_t> inputs;
+  Time first_write;
+  Time last_message;
+  Time last_commit = Time{};
+
+  /// A steady stream of writes fills the whole time between two heartbeats.
+  bool is_ended_by(const Exchange& commit) const {
+    return inputs.size() > 1 && commit.at - last_message <= kPromptCommit &&
+           (commit.at - first_write) * 2 <= commit.at - last_commit;
+  }
 };
 
 /// By the roles of the client and the server.
 using TrafficByLink = std::map<std::pair<std::string, std::string>, LinkTraffic>;
+
+void add_batch_commits(const Record& record, TrafficByLink& links) {
+  const std::vector<RecordedNode>& nodes = record.header.nodes;
+  ServiceSteps steps;
+  std::map<uint32_t, OpenBatch> batches;  // by connection
+  for (const Exchange& each : record.exchanges) {
+    if (each.api != kServiceApi || each.server >= nodes.size()) continue;
+    const auto link = links.find({nodes[each.client].role, nodes[each.server].role});
+    OpenBatch& batch = batches[each.connection];
+    if (steps.commit_step_of(each) == kServiceCommit) {
+      if (link != links.end() && batch.is_ended_by(each)) link->second.batch_commits.push_back(&each);
+      batch = {.last_commit = each.at};
+    } else if (!each.reply) {
+      if (batch.inputs.empty()) batch.first_write = each.at;
+      unite_inputs(batch.inputs, each.inputs);
+    }
+    batch.last_message = each.at;
+    steps.note(each);
+  }
+}
 
 TrafficByLink traffic_of(const Record& record, const std::function<bool(const RecordedNode&)>& is_sender) {
   const std::vector<RecordedNode>& nodes = record.header.nodes;
@@ -41,6 +79,7 @@ TrafficByLink traffic_of(const Record& record, const std::function<bool(const Re
     link->second.with_ids[step.kind].push_back(&message);
     if (step.kind == InputStep::Kind::kWrite && step.answered != Time::never()) ++link->second.answered_writes;
   }
+  add_batch_commits(record, links);
   return links;
 }
 
@@ -74,6 +113,9 @@ class LinkSteps {
     else
       add({kWrite, "", sender_, peer, "service.request", reply}, link_.requests);
     add({kDeliver, "delivery", sender_, peer, "", "service.deliver"}, with_ids(InputStep::Kind::kDeliver));
+    if (link_.batch_commits.size() > 1)
+      add({kCommit, "commit", sender_, peer, std::string(kServiceCommit), std::string(kServiceCommitted)},
+          link_.batch_commits);
     if (has_others) add_other_requests(peer);
   }
 

@@ -113,7 +113,8 @@ class StepFaults {
   void add_kills(const Step& step) const {
     const bool likely = commits(step) || !step.parsed;
     add_signal("kill", start_of(step), likely || step.may_write() ? kLikely : kSteady);
-    const Rank after = commits(step) || (!step.parsed && step.may_write()) ? kFirst : kSteady;
+    const bool may_store = step.may_write() || step.kind == Step::Kind::kCommit;
+    const Rank after = commits(step) || (!step.parsed && may_store) ? kFirst : kSteady;
     if (!step.request.empty() && !step.reply.empty()) {
       for (uint32_t nth = 1; nth <= (step.parsed ? 1 : step.per_record); ++nth)
         add_signal("kill", {step, true, nth}, after).fast = commits(step);

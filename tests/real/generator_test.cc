@@ -117,6 +117,29 @@ TEST(Generator, any_broker_gets_faults_at_its_publish_delivery_and_acknowledgeme
   }
 }
 
+/// Each second, `api` writes four inputs to the queue, `spacing` apart, and then sends a message without an id.
+bool has_commit_step(Duration spacing) {
+  Record record{{.nodes = {{"api-1", "api", true, true}, {"queue-1", "queue"}}}};
+  const auto call = [&](Time at, const std::vector<uint32_t>& inputs) {
+    record.exchanges.push_back({.at = at, .client = 0, .server = 1, .api = "service", .inputs = inputs});
+    record.exchanges.push_back({.at = at, .client = 0, .server = 1, .api = "service", .reply = true});
+  };
+  for (uint32_t input = 0; input < 16; ++input) {
+    record.input.push_back({.topic = "orders"});
+    const Time at = Time{} + 1_s * (input / 4 + 1) - spacing * (3 - input % 4);
+    call(at, {input});
+    if (input % 4 == 3) call(at + 1_ms, {});
+  }
+  record.ending.input_ended = Time{} + 5_s;
+  const Profile profile = profile_of(record, {}, 10_s);
+  return profile.each_program().front()->step("commit") != nullptr;
+}
+
+TEST(Generator, the_message_after_a_batch_is_a_commit_and_one_within_a_steady_stream_is_not) {
+  EXPECT_TRUE(has_commit_step(1_ms));
+  EXPECT_FALSE(has_commit_step(250_ms));
+}
+
 TEST(Generator, a_store_that_never_syncs_loses_power_early_and_wall_time_lists_that_as_untried) {
   const SearchSubject subject = task_queue_subject();
   EXPECT_TRUE(trial_named(generate_faults(subject, {.virtual_time = true}, SearchDepth::kQuick).trials,
