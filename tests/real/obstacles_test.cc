@@ -90,6 +90,24 @@ TEST(Start, a_fetch_of_another_topic_does_not_start_the_input) {
   EXPECT_TRUE(run.start_obstacle().starts_with("no process has read"));
 }
 
+TEST(Start, a_reader_without_a_group_may_poll_the_end_offsets_in_place_of_fetching) {
+  const auto obstacle_after_polls = [](int polls, bool in_group) {
+    Transcript run;
+    for (int poll = 0; poll < polls; ++poll) {
+      run.wait(20_s);
+      if (in_group) run.heartbeat(0, 1, Transcript::entries({0, 1}));
+      Exchange request = run.exchange(0, "ListOffsets", false);
+      request.partitions = Transcript::entries({0, 1});
+      run.activity.apply(request);
+    }
+    run.wait(19_s);
+    return run.start_obstacle();
+  };
+  EXPECT_EQ(obstacle_after_polls(6, false), "");
+  EXPECT_TRUE(obstacle_after_polls(2, false).starts_with("no process has read"));
+  EXPECT_TRUE(obstacle_after_polls(6, true).starts_with("no process has read"));
+}
+
 TEST(Start, a_fetch_session_outlives_its_connection) {
   Transcript run;
   const auto fetch_in_session = [&](const char* id, uint32_t connection) {

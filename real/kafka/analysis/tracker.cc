@@ -10,6 +10,7 @@ namespace wavetank::real {
 namespace {
 
 constexpr int16_t kUnknownTopicError = 3;
+constexpr uint32_t kStartingLookups = 3;  // a reader may ask for the first and the last offset before it polls
 
 /// ConsumerGroupHeartbeat, and its relatives for share groups and Kafka Streams: each both joins and confirms.
 bool is_group_heartbeat(const Exchange& exchange) { return exchange.api.ends_with("GroupHeartbeat"); }
@@ -24,6 +25,7 @@ void KafkaTracker::apply(const Exchange& exchange) {
   if (!exchange.group.empty()) state_.processes[exchange.client].groups.insert(exchange.group);
   apply_topics(exchange);
   if (is_fetch(exchange)) return exchange.reply ? apply_fetched(exchange) : apply_fetch(exchange);
+  if (exchange.api == "ListOffsets" && !exchange.reply) apply_offset_poll(exchange);
   if (is_commit(exchange) && !exchange.reply && !job().takes_checkpoints)
     state_.commits[{exchange.connection, exchange.api}].push_back(exchange.at);
   if (!exchange.group.empty()) exchange.reply ? apply_group_reply(exchange) : apply_group_request(exchange);
@@ -42,6 +44,34 @@ void KafkaTracker::apply_topics(const Exchange& exchange) {
     state_.written.insert({entry.topic, entry.partition});
     if (!exchange.transaction.empty()) state_.transactional.insert(entry.topic);
     if (!state_.input_began) state_.written_early.insert(entry.topic);
+  }
+}
+
+/// The read begins at `at` if the node has none for this partition yet.
+KafkaTracker::Read& KafkaTracker::read_of(NodeId node, const TopicPartition& partition, Time at) {
+  Process& process = state_.processes[node];
+  if (process.reads.empty()) state_.note(at, node, "began to fetch");
+  if (state_.inputs.contains(partition.topic) && !process.reads.contains(partition)) {
+    state_.change(at);
+    if (process.last_group.empty()) process.last_partitions.insert(partition);
+  }
+  return process.reads[partition];
+}
+
+/// A micro-batch reader such as Spark fetches only when the end offset has moved. Its polls for that offset therefore
+/// count as empty fetches. A member of a group has to fetch, because it may poll only to report its lag.
+void KafkaTracker::apply_offset_poll(const Exchange& exchange) {
+  const Process& process = state_.processes[exchange.client];
+  if (!process.last_group.empty() || !process.joining.empty() || job().takes_checkpoints) return;
+  for (const PartitionEntry& entry : exchange.partitions) {
+    if (!state_.inputs.contains(entry.topic)) continue;
+    const TopicPartition partition{entry.topic, entry.partition};
+    Polls& polls = offset_polls_[{exchange.connection, partition}];
+    const Time previous = std::exchange(polls.latest, exchange.at);
+    if (++polls.count <= kStartingLookups) continue;
+    Read& read = read_of(exchange.client, partition, exchange.at);
+    read.at = exchange.at;
+    read.max_wait = std::max(read.max_wait, exchange.at - previous);
   }
 }
 
@@ -64,12 +94,7 @@ void KafkaTracker::apply_fetch(const Exchange& exchange) {
   for (const TopicPartition& partition : state_.partitions_in(exchange.forgotten)) session.erase(partition);
   for (const PartitionEntry& entry : exchange.partitions) {
     const TopicPartition partition{entry.topic, entry.partition};
-    if (process.reads.empty()) state_.note(exchange.at, exchange.client, "began to fetch");
-    if (state_.inputs.contains(entry.topic) && !process.reads.contains(partition)) {
-      state_.change(exchange.at);
-      if (process.last_group.empty()) process.last_partitions.insert(partition);
-    }
-    process.reads[partition].position = entry.offset;
+    read_of(exchange.client, partition, exchange.at).position = entry.offset;
     session.insert(partition);
     state_.fetched_topics.insert(entry.topic);
   }

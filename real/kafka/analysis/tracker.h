@@ -34,6 +34,13 @@ class KafkaTracker : public Tracker {
   using Member = ActivityState::Member;
   using Read = ActivityState::Read;
 
+  struct Polls {
+    uint32_t count = 0;
+    Time latest;
+  };
+
+  Read& read_of(NodeId node, const TopicPartition& partition, Time at);
+  void apply_offset_poll(const Exchange& exchange);
   std::set<TopicPartition>& fetch_session_of(const Exchange& exchange);
   void apply_fetch(const Exchange& exchange);
   void apply_fetched(const Exchange& exchange);
@@ -44,6 +51,7 @@ class KafkaTracker : public Tracker {
   std::map<uint32_t, std::set<TopicPartition>> fetch_sessions_;             // by connection
   std::map<std::pair<NodeId, std::string>, uint32_t> session_connections_;  // by client and session id
   std::map<std::pair<std::string, TopicPartition>, int64_t> delivered_;  // after the last record that a program has got
+  std::map<std::pair<uint32_t, TopicPartition>, Polls> offset_polls_;    // by connection
   std::set<std::string> created_topics_;
 };
 
