@@ -190,12 +190,16 @@ real_recipes() {
   local name libraries=$PWD/build/real/recipe-libraries
   need "${packages[@]}" postgresql mariadb-server-core mariadb-client-core redis-server nats-server curl && with_kafka || return
   compile release "wavetank" wavetank || return 1
-  for name in rabbitmq zookeeper; do
+  for name in rabbitmq zookeeper pulsar; do
     step "installing $name" build/release/wavetank test --install-recipe "$name" || return 1
   done
-  for name in celery zookeeper; do
+  for name in celery rabbitmq pulsar zookeeper; do
     step "installing the client of the example $name" python3 -m pip install --upgrade --target "$libraries" \
       -r "examples/real/$name/requirements.txt" || return 1
+  done
+  for name in storm spark; do
+    step "building the example $name" mvn --batch-mode -f "examples/real/$name/pom.xml" compile dependency:copy-dependencies ||
+      return 1
   done
   step "the recipes and their examples" env PYTHONPATH="$libraries" python3 -B tests/real/recipes_test.py \
     build/release/wavetank "$@"

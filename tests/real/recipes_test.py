@@ -98,6 +98,26 @@ class Examples(RealTest):
         self.assert_damage(self.last_run(1, EXAMPLES / "celery/scenario.yaml", fault), "lost")
         self.last_run(0, EXAMPLES / "celery/fixed.yaml", fault, kill("rabbit", "5s"))
 
+    def test_rabbitmq(self):
+        fault = "{at: 2s, drop: {link: api -> rabbit, type: service.write, nth: 1}, for: 1s}"
+        self.assert_damage(self.last_run(1, EXAMPLES / "rabbitmq/scenario.yaml", fault), "lost")
+        self.last_run(0, EXAMPLES / "rabbitmq/fixed.yaml", fault, kill("rabbit-1", "4s"))
+
+    def test_pulsar(self):
+        fault = "{on: {message: service.acknowledge, by: billing, nth: 5, after: 10ms}, kill: here, restart_after: 1s}"
+        self.assert_damage(self.last_run(1, EXAMPLES / "pulsar/scenario.yaml", fault), "lost")
+        self.last_run(0, EXAMPLES / "pulsar/fixed.yaml", fault, kill("pulsar", "4s"))
+
+    def test_storm(self):
+        fault = "{at: 3s, stop: shipping, restart_after: 1s}"
+        self.assert_damage(self.last_run(1, EXAMPLES / "storm/scenario.yaml", fault), "lost")
+        self.last_run(0, EXAMPLES / "storm/fixed.yaml", fault)
+
+    def test_spark(self):
+        fault = "{on: {message: service.committed, to: workers, nth: 2}, kill: here, restart_after: 1s}"
+        self.assert_damage(self.last_run(1, EXAMPLES / "spark/foreach-batch.yaml", fault), "doubled")
+        self.last_run(0, EXAMPLES / "spark/foreach-batch-fixed.yaml", fault)
+
     def test_zookeeper(self):
         fault = "{at: 2s, drop: {link: zk -> workers, type: service.reply, nth: 1}, for: 1s}"
         self.assert_damage(self.last_run(1, EXAMPLES / "zookeeper/scenario.yaml", fault), "doubled")

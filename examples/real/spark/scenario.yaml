@@ -4,7 +4,7 @@ name: spark
 summary: Spark is killed after it has written a micro-batch, and before it has logged its commit.
 system: application
 workers: {command: [java, "@jvm.options", -cp, "build/classes:build/dependency/*", LargeOrders]}
-# Spark fetches nothing from an empty topic, and Wavetank would wait for a fetch before it sends the input.
+# The query works off the input that exists, and then exits.
 backlog: true
 inputs:
   orders: {file: orders.jsonl, records: 60, unique: id, partitions: 2}

@@ -1,0 +1,2 @@
+CREATE TABLE invoices (id text, cents bigint);
+CREATE TABLE batches (id bigint PRIMARY KEY);
