@@ -102,19 +102,28 @@ class RepetitionAccount {
     return std::ranges::count(around_.record().faults.ledger, "duplicate", &faults::LedgerEntry::kind) != 0;
   }
 
+  void tell_lost_server(const PathStep& write) {
+    const auto down = std::ranges::find_if(around_.downtimes(), [&](const Downtime& each) {
+      return each.began->node == write.server && each.began->at <= second_.write->at && each.until() >= write.at;
+    });
+    if (write.is_inferred() && down != around_.downtimes().end()) narrative_.say(narrative_.downtime(*down));
+  }
+
   Account tell_second_write() {
     const PathStep& write = *first_.write;
     narrative_.tell_writes({&write});
     narrative_.tell_pause(around_.pause_in(write.node, {write.at, second_.write->at}));
     narrative_.say(fmt::format("{} {}", name_, narrative_.delivered(*first_.handling->delivery)));
+    tell_lost_server(write);
     narrative_.show(*second_.write);
     narrative_.decide(*second_.write);
-    narrative_.say(
-        fmt::format("{}, {} {} again {} later{}",
-                    may_be_sent_twice() ? "The scenario sends some inputs twice" : "Without another delivery",
-                    (may_be_sent_twice() ? "and " : "") + around_.name(second_.write->node),
-                    write.is_inferred() ? "sent it there" : "wrote the result",
-                    for_people(second_.write->at - write.at), consequence()));
+    const NodeId server = second_.write->server;
+    const std::string sent = server == write.server ? "sent it there" : "sent it to " + around_.name(server);
+    narrative_.say(fmt::format(
+        "{}, {} {} again {} later{}",
+        may_be_sent_twice() ? "The scenario sends some inputs twice" : "Without another delivery",
+        (may_be_sent_twice() ? "and " : "") + around_.name(second_.write->node),
+        write.is_inferred() ? sent : "wrote the result", for_people(second_.write->at - write.at), consequence()));
     const bool resent = write.is_inferred() && !trouble_of(write).empty() && is_copy();
     return narrative_.finish("A write was repeated", write.node, resent ? Departure::kResent : Departure::kOther);
   }

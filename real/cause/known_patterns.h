@@ -83,7 +83,8 @@ inline constexpr Pattern kReplayBelowCommit{
 inline constexpr Pattern kBlockedOutput{
     "blocked-output", "An offset was committed although its result could not be written",
     "Check the outcome of each send or call, including a timeout within the client, and "
-    "retry or exit before the commit."};
+    "retry or exit before the commit. In a topology, the failure must also reach the source, which it does not from a "
+    "tuple without an anchor."};
 inline constexpr Pattern kOffsetReset{
     "offset-reset", "A partition without a committed offset was started at its end",
     "Set `auto.offset.reset` to `earliest`, or commit the starting offsets before the first record is processed."};

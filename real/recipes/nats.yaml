@@ -45,4 +45,4 @@ read: |
       sys.stdout.buffer.write(base64.b64decode(reply["message"].get("data", "")).rstrip(b"\n") + b"\n")
   END
 timeouts:
-  ping_interval: {default: 2min}
+  ping_interval: {default: 2min, times: 3}

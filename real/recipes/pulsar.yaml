@@ -26,12 +26,13 @@ start: |
   } &
   # Without isolation, a node has no host name of its own.
   [ "$(uname -n)" = "$WAVETANK_NODE" ] && address=$WAVETANK_NODE || address=localhost
+  grep -q ^advertisedAddress= "$TMPDIR/standalone.conf" || echo "advertisedAddress=$address" >>"$TMPDIR/standalone.conf"
   set -- -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dlog4j2.level=WARN -Dlog4j2.disableJmx=true
   for package in java.io java.nio sun.net sun.nio.ch jdk.internal.misc jdk.internal.platform; do
     set -- "$@" --add-opens "java.base/$package=ALL-UNNAMED"
   done
   exec java "$@" org.apache.pulsar.PulsarStandaloneStarter --config "$TMPDIR/standalone.conf" \
-    --advertised-address "$address" --no-functions-worker --no-stream-storage
+    --no-functions-worker --no-stream-storage
 # The query is a topic without partitions in public/default. Each of its subscriptions is a row with its backlog.
 read: |
   exec python3 -IS - "$1" <<'END'

@@ -30,8 +30,10 @@ read: |
   export HOME="$TMPDIR" LC_ALL=C.UTF-8 RABBITMQ_CTL_ERL_ARGS="+S 1 +sbwt none +sbwtdcpu none +sbwtdio none"
   queues=$(rabbitmqctl --erlang-cookie wavetank -n "rabbit@$WAVETANK_HOST" --silent list_queues name messages 2>"$TMPDIR/errors") ||
     { cat "$TMPDIR/errors" >&2; exit 1; }
-  echo "$queues" | QUEUE=$1 awk -F '\t' 'BEGIN { print "queue\tmessages" } $1 == ENVIRON["QUEUE"]'
+  echo "$queues" | QUEUE=$1 awk -F '\t' '
+    $1 == ENVIRON["QUEUE"] { print "queue\tmessages"; print; found = 1 }
+    END { if (!found) { print "RabbitMQ has no queue " ENVIRON["QUEUE"] >"/dev/stderr"; exit 1 } }'
 format: tsv
 timeouts:
-  heartbeat: {default: 60s}
+  heartbeat: {default: 60s, times: 3}
   consumer_timeout: {default: 30min, unit: 1ms}

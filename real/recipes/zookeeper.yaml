@@ -66,4 +66,5 @@ read: |
   call(CLOSE, b"")
   END
 timeouts:
-  maxSessionTimeout: {default: 40s, unit: 1ms}
+  tickTime: {default: 2s, unit: 1ms, times: 20}
+  maxSessionTimeout: {unit: 1ms}

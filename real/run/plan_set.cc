@@ -10,6 +10,7 @@ namespace {
 
 /// The loop can wake up later than it has asked to.
 constexpr Duration kReleaseLead = 500_ms;
+constexpr uint32_t kMostKeptSnapshots = 2;
 
 /// The faults from `first` on that must be released with those that are due: all before them, so that the ledger keeps
 /// the plan's order, and all that start relative to any of these.
@@ -46,11 +47,15 @@ faults::Injector& PlanSet::arm(Cluster& cluster, const Random& random, faults::H
   return *injector_;
 }
 
+/// The plans that come first find most, so their branches go first. Every branch but the last keeps the snapshot in
+/// memory while it runs, so the largest one, which takes most further snapshots, goes early only a few times.
 void PlanSet::split(std::vector<PlanGroup> groups) {
-  // The last branch needs no snapshot while it runs, so giving it the most plans keeps the fewest snapshots at once.
+  std::ranges::sort(groups);
   const auto largest = std::ranges::max_element(groups, {}, &PlanGroup::size);
-  std::rotate(largest, largest + 1, groups.end());
+  const PlanGroup trunk = *largest;
+  if (kept_snapshots_ == kMostKeptSnapshots) std::rotate(largest, largest + 1, groups.end());
   const PlanGroup before = std::exchange(remaining_, branch_(groups));
+  if (remaining_.front() == trunk.front() && trunk != groups.back()) ++kept_snapshots_;
   for (const size_t plan : before)
     for (size_t i = 0; i < plans_[plan].faults.faults.size() && !std::ranges::binary_search(remaining_, plan); ++i)
       injector_->discard(first_held_[plan] + i);

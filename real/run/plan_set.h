@@ -74,6 +74,7 @@ class PlanSet {
   PlanGroup remaining_;
   std::vector<size_t> first_held_;  // by plan: the injector holds each fault as a plan of its own
   size_t released_ = 0;             // the faults that all remaining plans begin with
+  uint32_t kept_snapshots_ = 0;     // for branches that wait until this one has ended
   bool has_slept_ = false;
   Cluster* cluster_ = nullptr;
   std::optional<faults::Injector> injector_;

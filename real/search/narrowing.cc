@@ -43,7 +43,9 @@ std::vector<StepMessage> step_messages(const Record& record, NodeId node) {
       const Exchange& later = record.exchanges[i];
       if (later.at > step.answered) break;
       if (later.at != step.answered || !later.reply || later.connection != own.connection) continue;
-      texts.try_emplace(i, "the reply to " + name);
+      // Many services do not reply to an acknowledgement.
+      const bool is_reply = own.api != kServiceApi || step.kind != InputStep::Kind::kAcknowledge;
+      texts.try_emplace(i, is_reply ? "the reply to " + name : "the service's next message");
       break;
     }
   }

@@ -42,7 +42,8 @@ const OptionTable& recipe_options() {
 const OptionTable& recipe_timeout_options() {
   static const OptionTable table(
       "a timeout", {wavetank::option("default", &RecipeTimeout::value, "The product's default; none if it is off."),
-                    wavetank::option("unit", &RecipeTimeout::unit, "The unit of a plain number.")});
+                    wavetank::option("unit", &RecipeTimeout::unit, "The unit of a plain number."),
+                    wavetank::option("times", &RecipeTimeout::times, "For how many such periods the product waits.")});
   return table;
 }
 

@@ -10,11 +10,12 @@
 
 namespace wavetank::real {
 
-/// A setting after which the product gives up on a client or on its data.
+/// A setting after which the product drops a client or its data.
 struct RecipeTimeout {
   std::string setting;
   Duration value = {};  ///< the product's default; 0s: it never expires
   Duration unit = 1_s;  ///< of a plain number in a property
+  uint32_t times = 1;   ///< the product waits for so many of these periods
 };
 
 struct Recipe {

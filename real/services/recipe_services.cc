@@ -26,6 +26,16 @@ std::vector<std::string> properties_of_service(const ServiceSpec& service) {
   return all;
 }
 
+/// The proxy would wait on the service's `port` for a server that listens elsewhere.
+void check_port_properties(const ServiceSpec& service, std::vector<SpecMistake>& mistakes) {
+  for (const std::string& own : service.recipe->properties)
+    for (const std::string& given : service.properties)
+      if (own.ends_with("=${WAVETANK_PORT}") && key_of_property(given) == key_of_property(own) && given != own)
+        mistakes.push_back({{"services", service.name, "properties"},
+                            fmt::format("`{}` is the clients' port", key_of_property(own)),
+                            "set the service's `port` instead"});
+}
+
 Result<RecipeInstallation> installation_of_service(const ServiceSpec& service, const std::string& directory) {
   const auto resolved = [&](const std::string& path) {
     return std::filesystem::absolute(std::filesystem::path(directory) / path).lexically_normal().string();
@@ -56,6 +66,7 @@ std::vector<SpecMistake> load_recipes(ApplicationSpec& spec) {
     if (recipe) {
       service.recipe = std::make_shared<const Recipe>(std::move(*recipe));
       if (service.port == 0) service.port = service.recipe->port;
+      check_port_properties(service, mistakes);
     } else if (names_recipe_file(service.use)) {
       spec.recipe_problems.insert(spec.recipe_problems.end(), recipe.error().begin(), recipe.error().end());
     } else {
@@ -116,6 +127,8 @@ std::vector<ServiceTimeout> timeouts_of_service(const ServiceSpec& service) {
       if (key_of_property(property) == known.setting)
         timeout = {known.setting,
                    duration_of_property(property.substr(known.setting.size() + 1), known.unit).value_or(0_s), true};
+    if (known.times != 1) timeout.setting = fmt::format("{} times {}", known.times, known.setting);
+    timeout.value = timeout.value * static_cast<int64_t>(known.times);
     if (timeout.value > 0_s) timeouts.push_back(std::move(timeout));
   }
   return timeouts;

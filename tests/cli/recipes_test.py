@@ -78,6 +78,7 @@ class RecipesTest(unittest.TestCase):
                 ("services.queue.command=[true]", "either `use` or `command`"),
                 ("services.queue.count=3", "forms no cluster"),
                 ("services.queue.properties=[fsync]", "NAME=VALUE"),
+                ("services.queue.properties=[port=7001]", "set the service's `port`"),
                 ("services.mail={http: true, port: 25, properties: [a=b]}", "need `use`"),
                 ("outputs.rows={service: cache}", "there is no service 'cache'"),
                 ("outputs.shipped.service=queue", "has no `database`, `file` or `command`")):

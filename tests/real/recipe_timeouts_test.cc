@@ -20,11 +20,11 @@ std::string timeouts_with(const std::string& use, const std::vector<std::string>
 }
 
 TEST(RecipeTimeouts, a_property_replaces_the_default_in_the_unit_of_the_product) {
-  EXPECT_EQ(timeouts_with("rabbitmq", {}), "heartbeat=60 consumer_timeout=1800 ");
+  EXPECT_EQ(timeouts_with("rabbitmq", {}), "3 times heartbeat=180 consumer_timeout=1800 ");
   EXPECT_EQ(timeouts_with("rabbitmq", {"heartbeat=0", "consumer_timeout=90000"}), "consumer_timeout=90 ");
   EXPECT_EQ(timeouts_with("postgresql", {}), "");
   EXPECT_EQ(timeouts_with("postgresql", {"idle_session_timeout=5min"}), "idle_session_timeout=300 ");
-  EXPECT_EQ(timeouts_with("nats", {"ping_interval=\"3m\""}), "ping_interval=180 ");
+  EXPECT_EQ(timeouts_with("nats", {"ping_interval=\"3m\""}), "3 times ping_interval=540 ");
 }
 
 TEST(RecipeTimeouts, the_search_outlasts_each_long_one_or_names_it_as_untried) {
