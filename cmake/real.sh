@@ -185,23 +185,29 @@ real_short() {
     KafkaTest.test_a_search_in_virtual_time_branches_and_its_failure_is_that_of_a_fresh_run
 }
 
-# The arguments select tests, as in `-k celery`.
-real_recipes() {
-  local name libraries=$PWD/build/real/recipe-libraries
+recipe_libraries=$PWD/build/real/recipe-libraries
+
+with_recipe_examples() {
+  local name
   need "${packages[@]}" postgresql mariadb-server-core mariadb-client-core redis-server nats-server curl && with_kafka || return
   compile release "wavetank" wavetank || return 1
   for name in rabbitmq zookeeper pulsar; do
     step "installing $name" build/release/wavetank test --install-recipe "$name" || return 1
   done
   for name in celery rabbitmq pulsar zookeeper; do
-    step "installing the client of the example $name" python3 -m pip install --upgrade --target "$libraries" \
+    step "installing the client of the example $name" python3 -m pip install --upgrade --target "$recipe_libraries" \
       -r "examples/real/$name/requirements.txt" || return 1
   done
   for name in storm spark; do
     step "building the example $name" mvn --batch-mode -f "examples/real/$name/pom.xml" compile dependency:copy-dependencies ||
       return 1
   done
-  step "the recipes and their examples" env PYTHONPATH="$libraries" python3 -B tests/real/recipes_test.py \
+}
+
+# The arguments select tests, as in `-k celery`.
+real_recipes() {
+  with_recipe_examples || return
+  step "the recipes and their examples" env PYTHONPATH="$recipe_libraries" python3 -B tests/real/recipes_test.py \
     build/release/wavetank "$@"
 }
 

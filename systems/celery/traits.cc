@@ -132,15 +132,14 @@ const systems::Traits& system_traits() {
       .refine_model = refine_model,
       .real_keys = {"celery", "Celery", "{} = {}", keys::joined({own_keys(), keys::pod_keys()})},
       .setting_effects = &setting_effects(),
-      .fidelity =
-          {{.model = "celery",
-            .version = "Celery 5.7.0 or 5.6.3 on RabbitMQ 3.10.8, RabbitMQ 4.2.5 or Redis 8.8.0",
-            .situations =
-                "6 worker kills, 6 child process kills, 1 worker pause, 1 broker restart, 2 Redis worker kills, 2 "
-                "producer partitions",
-            .fitted = "the times of the faults",
-            .not_compared = "quorum queues, SQS, other faults with Redis, other network faults, disk faults",
-            .measured = "kill:worker kill_child:worker pause:worker"}},
+      .fidelity = {{.model = "celery",
+                    .version = "Celery 5.7.0 or 5.6.3 on RabbitMQ 3.10.8, RabbitMQ 4.2.5 or Redis 8.8.0",
+                    .situations = "8 worker kills, 6 child process kills, 1 worker pause, 1 worker partition, 2 broker "
+                                  "restarts, 1 broker "
+                                  "pause, 2 Redis worker kills, 2 producer partitions",
+                    .fitted = "the times of the faults, start-up times",
+                    .not_compared = "quorum queues, SQS, other faults with Redis, other network faults, disk faults",
+                    .measured = "kill:worker kill_child:worker pause:worker"}},
       .load_unit = "tasks",
       .add_remedies = add_remedies,
       .searched_settings = kSearchedSettings,

@@ -44,7 +44,11 @@ const systems::Traits& system_traits() {
   static const systems::Traits kTraits{
       .setting_effects = &setting_effects(),
       .fidelity = {{.model = "pulsar",
-                    .not_compared = "it follows the source and the defaults of Pulsar and BookKeeper"}},
+                    .version = "Pulsar 4.0.7, standalone",
+                    .situations = "a kill, a pause and a partition of the server, a kill and a pause of the consumer",
+                    .fitted = "start-up times",
+                    .not_compared = "failovers of brokers and bookies, ZooKeeper, deduplication, disk faults",
+                    .measured = "kill:consumer pause:consumer"}},
       .searched_settings = kSearchedSettings,
       .searched_ratios = {{"pulsar.session_timeout", 2, "zookeeper.tick_time"}},
   };

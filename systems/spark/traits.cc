@@ -153,10 +153,10 @@ const systems::Traits& system_traits() {
                     spark_supplements()},
       .setting_effects = &setting_effects(),
       .fidelity = {{.model = "spark",
-                    .version = "Spark 4.0.0",
-                    .situations = "3 driver kills",
+                    .version = "Spark 4.0.0 and 4.0.5",
+                    .situations = "4 driver kills, 1 driver pause, and a kill, a pause and a partition of the broker",
                     .fitted = "start-up times, batch durations",
-                    .not_compared = "executor loss, broker failures, network and disk faults",
+                    .not_compared = "executor loss, faults between executors, disk faults",
                     // A duplicate needs no measurement, because TCP discards it.
                     .measured = "kill:coordinator duplicate:node"}},
       .cautions = {{"spark.shuffle.partitions",

@@ -118,7 +118,6 @@ const systems::SettingEffects& setting_effects() {
 const systems::Traits& system_traits() {
   static const systems::Traits kTraits{
       .model = {.title = "Storm",
-                .unmeasured = {"the Kafka spout"},
                 .deciding_keys = {{"storm.message_timeout"},
                                   {"storm.max_spout_pending", "", "unlimited"},
                                   {"storm.nimbus.task_timeout"},
@@ -128,10 +127,10 @@ const systems::Traits& system_traits() {
       .real_keys = {"storm", "Storm", "{}: {}", own_keys()},
       .setting_effects = &setting_effects(),
       .fidelity = {{.model = "storm",
-                    .version = "Storm 2.8.0",
-                    .situations = "1 worker kill",
+                    .version = "Storm 2.8.0 and 2.8.2",
+                    .situations = "2 worker kills, 1 worker pause, and a kill, a pause and a partition of the broker",
                     .fitted = "the worker's downtime",
-                    .not_compared = "the Kafka spout, windows, state, reassignment by Nimbus, other faults",
+                    .not_compared = "windows, state, reassignment by Nimbus, faults between workers, disk faults",
                     .measured = "kill:worker"}},
       .add_remedies = add_remedies,
       .searched_settings = kSearchedSettings,

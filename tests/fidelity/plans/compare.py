@@ -11,6 +11,7 @@ import statistics
 import subprocess
 import sys
 import tempfile
+from collections import Counter
 from pathlib import Path
 from typing import NamedTuple
 
@@ -19,6 +20,18 @@ from settings import CALIBRATION_RATE
 
 SEEDS, GOAL_MISSED = 20, 4
 TOLERATED_S = 0.5  # an error of the recovery time up to this is none
+
+
+def print_figure(name: str, real: str | float | None, predicted: list) -> bool:
+    """Prints a real figure beside those of the seeds, and returns whether it is within their range."""
+    numbers = [each for each in predicted if isinstance(each, int | float)]
+    parts = [f"{min(numbers):g} to {max(numbers):g}"] if numbers else []
+    parts += [f"{each or 'never'} in {count}" for each, count in Counter(predicted).items() if each not in numbers]
+    same = real in predicted or (bool(numbers) and isinstance(real, int | float)
+                                 and min(numbers) - TOLERATED_S <= real <= max(numbers) + TOLERATED_S)
+    print(f"      {name:16} real: {'never' if real is None else real:<19} seeds: {'; '.join(parts)}"
+          f"{'' if same else '  DIFFERS'}", flush=True)
+    return same
 
 
 class Comparison(NamedTuple):

@@ -88,11 +88,12 @@ def run_scenario(program: str, folder: Path, scenario: dict, *more: str) -> tupl
     shutil.rmtree(folder, ignore_errors=True)
     folder.mkdir(parents=True)
     (folder / "scenario.yaml").write_text(json.dumps(scenario, indent=1))
+    verb = ["test"] if scenario.get("system") == "application" else ["run", "--real"]
     with (folder / "report.txt").open("w") as report:
-        done = subprocess.run([program, "run", "scenario.yaml", "--real", "--keep", ".", "--failures", "",
+        done = subprocess.run([program, *verb, "scenario.yaml", "--keep", ".", "--failures", "",
                                "--json", "results.json", *more], cwd=folder, stdout=report, stderr=report, check=False)
     judged = done.returncode in (0, 1) and (folder / "results.json").exists()
-    return json.loads((folder / "results.json").read_text())["runs"][0] if judged else None, folder / "report.txt"
+    return json.loads((folder / "results.json").read_text())["runs"][-1] if judged else None, folder / "report.txt"
 
 
 def calibrate(options: argparse.Namespace, application: str) -> list[str]:

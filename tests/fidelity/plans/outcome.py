@@ -4,7 +4,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 MEASURED = Path(__file__).resolve().parent / "measured"
-GUARANTEES = ("exactly-once", "at-least-once")
+GUARANTEES = ("exactly-once", "at-least-once", "no-task-lost", "applied-once")
 
 
 class Outcome(NamedTuple):

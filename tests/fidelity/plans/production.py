@@ -14,11 +14,10 @@ import re
 import subprocess
 import sys
 import tempfile
-from collections import Counter
 from pathlib import Path
 from typing import NamedTuple
 
-from compare import GOAL_MISSED, SEEDS, TOLERATED_S
+from compare import GOAL_MISSED, SEEDS, print_figure
 from measure import BUILD, build, run_scenario, with_processes
 from outcome import MEASURED, outcome_of, read_rows, write_rows
 from plan import Plan
@@ -159,18 +158,8 @@ def compare(program: str, row: dict) -> bool:
     """Prints a plan, and returns whether each real figure is within the range of the seeds."""
     seeds = [simulate(program, row, seed) for seed in range(1, SEEDS + 1)]
     print(f"{row['plan']:3} {row['summary']}")
-    agrees = True
-    for name, value in row["real"].items():
-        predicted = [getattr(figures, name) for figures in seeds]
-        numbers = [each for each in predicted if isinstance(each, int | float)]
-        parts = [f"{min(numbers):g} to {max(numbers):g}"] if numbers else []
-        parts += [f"{each or 'never'} in {count}" for each, count in Counter(predicted).items() if each not in numbers]
-        same = value in predicted or (bool(numbers) and value is not None
-                                      and min(numbers) - TOLERATED_S <= value <= max(numbers) + TOLERATED_S)
-        print(f"      {name:16} real: {'never' if value is None else value:<19} seeds: {'; '.join(parts)}"
-              f"{'' if same else '  DIFFERS'}", flush=True)
-        agrees &= same
-    return agrees
+    return all([print_figure(name, value, [getattr(figures, name) for figures in seeds])
+                for name, value in row["real"].items()])
 
 
 def main() -> int:
