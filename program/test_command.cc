@@ -282,6 +282,7 @@ int run_test(Request request, const TestRequest& own) {
   }
   if (!own.check && (own.install || !own.install_flink.empty())) return kHeld;
   if (!own.check) return own.inputs.empty() ? run_on_real_processes(request) : test_command_line(request, own);
+  say(state_of_recipes());  // first, because an application without Kafka needs nothing that follows
   const std::optional<real::KafkaInstallation> kafka = check_machine(request.real, /*with_kafka=*/true);
   if (!kafka) return kUsageError;
   say(escape::terminal(fmt::format("This machine can run tests, with Kafka {} and {}.", kafka->version, kafka->java)) +
@@ -295,7 +296,6 @@ int run_test(Request request, const TestRequest& own) {
   const Result<void> exact = real::check_virtual_time();
   say(exact ? "It also supports --deterministic.\n"
             : escape::terminal("It does not support --deterministic: " + exact.error().message) + ".\n");
-  say(state_of_recipes());
   return kHeld;
 }
 

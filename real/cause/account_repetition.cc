@@ -102,19 +102,20 @@ class RepetitionAccount {
     return std::ranges::count(around_.record().faults.ledger, "duplicate", &faults::LedgerEntry::kind) != 0;
   }
 
-  void tell_lost_server(const PathStep& write) {
+  /// A clause, or "" if the service was up between the two writes.
+  std::string outage_of_service(const PathStep& write) {
     const auto down = std::ranges::find_if(around_.downtimes(), [&](const Downtime& each) {
       return each.began->node == write.server && each.began->at <= second_.write->at && each.until() >= write.at;
     });
-    if (write.is_inferred() && down != around_.downtimes().end()) narrative_.say(narrative_.downtime(*down));
+    return write.is_inferred() && down != around_.downtimes().end() ? "; " + narrative_.downtime(*down) : "";
   }
 
   Account tell_second_write() {
     const PathStep& write = *first_.write;
     narrative_.tell_writes({&write});
     narrative_.tell_pause(around_.pause_in(write.node, {write.at, second_.write->at}));
-    narrative_.say(fmt::format("{} {}", name_, narrative_.delivered(*first_.handling->delivery)));
-    tell_lost_server(write);
+    const std::string handled = narrative_.delivered(*first_.handling->delivery);
+    narrative_.say(fmt::format("{} {}{}", name_, handled, outage_of_service(write)));
     narrative_.show(*second_.write);
     narrative_.decide(*second_.write);
     const NodeId server = second_.write->server;

@@ -218,7 +218,7 @@ class FaultFreeRuns {
         return mentions(run.trouble, " is not ready after ");
       };
       if (std::ranges::any_of(suite_.runs, never_started)) return false;
-      if (!shorten(kFewestRecords, "The application has failed with that much input")) return false;
+      if (!shorten(kFewestRecords, "The run has failed, perhaps because of that much input")) return false;
       return needs_low_rate_ = true;
     }
     std::vector<ControlRun> controls;

@@ -16,11 +16,15 @@
 namespace wavetank::real {
 namespace {
 
+constexpr std::string_view kRewoundCaveat = "The run was rewound";
+
 /// What a result says of how its run was made, which the record does not hold.
 void keep_circumstances(const scenarios::RunResult& earlier, scenarios::RunResult& run) {
   run.scenario = earlier.scenario;
   run.wall_time = earlier.wall_time;
   run.shrunk = earlier.shrunk;
+  for (const std::string& caveat : earlier.caveats)
+    if (caveat.starts_with(kRewoundCaveat)) run.caveats.push_back(caveat);
   if (!run.real || !earlier.real) return;
   run.real->record = earlier.real->record;
   run.real->host = earlier.real->host;
@@ -82,7 +86,7 @@ RealOutcome run_real(const Experiment& experiment, uint64_t seed, const RealOpti
   outcome.result.wall_time = scenarios::wall_clock() - began;
   if (outcome.result.real) outcome.result.real->minimal_environment = minimal.has_value();
   if (outcome.trace.rewinds > 0)
-    outcome.result.caveats.push_back(fmt::format("The run was rewound {} times.", outcome.trace.rewinds));
+    outcome.result.caveats.push_back(fmt::format("{} {} times.", kRewoundCaveat, outcome.trace.rewinds));
   if (folder->empty()) return outcome;
   const std::string path = fmt::format("{}/{}{}", *folder, name, kRecordEnding);
   if (const Result<void> written = write_record(path, *outcome.record); !written)

@@ -14,6 +14,7 @@
 #include "real/search/confirmation.h"
 #include "real/search/run_batch.h"
 #include "real/search/trial_verdict.h"
+#include "real/search/variation.h"
 #include "scenarios/text/fault_text.h"
 
 namespace wavetank::real {
@@ -76,6 +77,8 @@ class Narrowing {
   void run() {
     shrink();
     std::vector<std::string> sentences;
+    if (is_paced(context_.subject, trial_))
+      sentences.emplace_back("The search reduced the input, so more results can be affected at the full rate.");
     if (!needed_.empty())
       sentences.push_back(fmt::format("It does not fail in this way without {}.", fmt::join(needed_, ", or without ")));
     if (const std::string window = move_last_fault(); !window.empty()) sentences.push_back(window);

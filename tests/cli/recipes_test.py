@@ -102,12 +102,20 @@ class RecipesTest(unittest.TestCase):
     def test_the_stored_run_of_each_example_shows_its_mistake(self):
         for example, damage, cause in (
                 ("celery", "lost", "early-ack"),
+                ("rabbitmq", "lost", "early-reply"),
+                ("pulsar", "lost", "early-ack"),
+                ("storm", "lost", "blocked-output"),
+                ("spark", "doubled", "repeated-effect"),
                 ("zookeeper", "doubled", "repeated-effect")):
             record = ROOT / f"tests/real/records/example-{example}.record.jsonl.gz"
             self.wavetank(1, "report", record, "--fail-on-verdict", "--json=run.json")
             run = json.loads((self.folder / "run.json").read_text())["runs"][0]
             self.assertGreater(sum(finding.get(damage, 0) for finding in run["findings"]), 0, example)
             self.assertEqual(run["real"]["cause"]["pattern"], cause, example)
+
+    def test_an_account_names_the_member_that_was_down_and_the_one_that_got_the_retry(self):
+        text = " ".join(self.wavetank(0, "report", ROOT / "tests/real/records/example-zookeeper.record.jsonl.gz").split())
+        self.assertRegex(text, "sent it to zk-1 .* zk-1 was down .* sent it to zk-2 again")
 
     @unittest.skipUnless(HAS_NAMESPACES, "needs user namespaces and iproute2")
     def test_a_team_s_recipe_runs_with_overrides_and_its_record_opens_without_it(self):

@@ -113,7 +113,8 @@ class Case:
             env["WAVETANK_REWIND"] = rewind
             if own.exists():
                 env |= {"PYTHONPATH": str(own), "NODE_PATH": str(own / "node_modules")}
-            command = [options.program, *arguments, "--json", folder / "results.json", "--failures", folder,
+            failures = "" if self.row == "rewinds" else folder  # a reproducer would come from another run
+            command = [options.program, *arguments, "--json", folder / "results.json", "--failures", failures,
                        "--jobs", options.jobs if self.row == "correct" else 1]
             minutes = options.minutes + (options.search_minutes if self.row == "correct" else 0)
             times = timed([str(each) for each in command], env, folder / "report.txt", 60 * minutes)

@@ -88,7 +88,12 @@ public final class Shipping {
     config.put(Config.TOPOLOGY_BOLT_WAIT_PROGRESSIVE_LEVEL2_COUNT, 0);
     config.put(Config.TOPOLOGY_BOLT_WAIT_PROGRESSIVE_LEVEL3_SLEEP_MILLIS, 50);
     config.put(Config.TOPOLOGY_SPOUT_WAIT_PROGRESSIVE_LEVEL3_SLEEP_MILLIS, 50);
-    new LocalCluster().submitTopology("shipping", config, topology.createTopology());
+    // A pause of this process also freezes its ZooKeeper. A LocalCluster that loses that connection stops its topology.
+    new LocalCluster.Builder()
+        .withDaemonConf(Config.TOPOLOGY_ENABLE_MESSAGE_TIMEOUTS, true)
+        .withDaemonConf(Config.STORM_ZOOKEEPER_SESSION_TIMEOUT, 40_000)
+        .build()
+        .submitTopology("shipping", config, topology.createTopology());
     Thread.currentThread().join();
   }
 }
