@@ -114,7 +114,8 @@ class RecipesTest(unittest.TestCase):
             self.assertEqual(run["real"]["cause"]["pattern"], cause, example)
 
     def test_an_account_names_the_member_that_was_down_and_the_one_that_got_the_retry(self):
-        text = " ".join(self.wavetank(0, "report", ROOT / "tests/real/records/example-zookeeper.record.jsonl.gz").split())
+        record = ROOT / "tests/real/records/example-zookeeper.record.jsonl.gz"
+        text = " ".join(self.wavetank(0, "report", record).split())
         self.assertRegex(text, "sent it to zk-1 .* zk-1 was down .* sent it to zk-2 again")
 
     @unittest.skipUnless(HAS_NAMESPACES, "needs user namespaces and iproute2")

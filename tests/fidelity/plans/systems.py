@@ -59,7 +59,7 @@ PLANS = dict(enumerate([
     Plan("storm", "pause", "broker", 35), Plan("storm", "partition", "broker", 20),
     Plan("spark", "kill", "worker", 5), Plan("spark", "pause", "worker", 20), Plan("spark", "kill", "broker", 10),
     Plan("spark", "pause", "broker", 35), Plan("spark", "partition", "broker", 20)], start=1))
-SLOW_READER = "The results were written in time, but the real run's reader had lost the broker too, and came back later."
+SLOW_READER = "The results were written in time, but the real run's reader had lost the broker too."
 KNOWN_GAPS = {
     (11, "duplicated"): KnownGap(1, "The spout first commits after 500 ms. The real input began only after that."),
     (14, "recovery_s"): KnownGap(0.7, SLOW_READER), (15, "recovery_s"): KnownGap(3.8, SLOW_READER)}
@@ -194,8 +194,8 @@ def main() -> int:
             complete &= row is not None
     print("Chosen plans on Celery, Pulsar, Storm and Spark in virtual time")
     results = [compare(options.program, row) for row in read_rows(FIGURES) if row["plan"] in numbers]
-    print(f"  {results.count('agrees')} of {len(results)} measured plans agree, and {results.count('explained')} differ "
-          f"for a known reason; {len(numbers) - len(results)} are not measured.")
+    print(f"  {results.count('agrees')} of {len(results)} measured plans agree, and {results.count('explained')} "
+          f"differ for a known reason; {len(numbers) - len(results)} are not measured.")
     return 1 if not complete else GOAL_MISSED if "differs" in results or len(results) < len(numbers) else 0
 
 
