@@ -61,6 +61,9 @@ PLANS = dict(enumerate([
     Plan("spark", "pause", "broker", 35), Plan("spark", "partition", "broker", 20)], start=1))
 SLOW_READER = "The results were written in time, but the real run's reader had lost the broker too."
 KNOWN_GAPS = {
+    (3, "recovery_s"): KnownGap(10.5, "The real callers wait, so fewer tasks are refused, and the backlog is larger."),
+    (4, "duplicated"): KnownGap(2, "A timed-out call can still arrive in the model. The real ones never connected."),
+    (5, "recovery_s"): KnownGap(2, "The real API refused 12 tasks, and the model's producer waited for the broker."),
     (11, "duplicated"): KnownGap(1, "The spout first commits after 500 ms. The real input began only after that."),
     (14, "recovery_s"): KnownGap(0.7, SLOW_READER), (15, "recovery_s"): KnownGap(3.8, SLOW_READER)}
 # The model's nodes, where one real process holds several of them.
@@ -98,7 +101,8 @@ def model_of(plan: Plan, startup_ms: int) -> Json:
     quick_start = {"broker_startup": "10ms"}
     settings: dict[str, Json] = {
         "celery": {"cluster": {"workers": one | {"concurrency": 4}},
-                   "celery": {"acks_late": plan.safe, "confirm_publish": plan.safe, "task": {"duration": "400ms"}}},
+                   "celery": {"acks_late": plan.safe, "confirm_publish": plan.safe,
+                              "task": {"duration": "400ms", "max_retries": 0}}},
         "pulsar": {"cluster": {"brokers": one, "bookies": one},
                    "pulsar": {"ensemble_size": 1, "write_quorum": 1, "ack_quorum": 1}},
         "storm": {"cluster": {"workers": one, "brokers": kafka}, "job": COPY_JOB, "kafka": quick_start,
