@@ -14,6 +14,7 @@
 #include "real/flink/analysis/tracker.h"
 #include "real/flink/connectors.h"
 #include "real/flink/installation.h"
+#include "real/flink/measurements.h"
 #include "real/flink/settings.h"
 #include "real/host/process.h"
 #include "real/run/site.h"
@@ -99,7 +100,10 @@ class FlinkControl final : public Output, private BuiltInServer {
            (flink_progress(site_.activity()).pending.empty() ? 0_s : facts_.checkpoint_timeout);
   }
 
-  std::vector<Stream> read_back() override { return {}; }
+  std::vector<Stream> read_back() override {
+    header().measurements = read_flink_measurements(folder_);
+    return {};
+  }
 
  private:
   void set_stopped(bool /*stopped*/) override {}

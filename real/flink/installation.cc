@@ -72,6 +72,7 @@ constexpr const char* kCompileLauncher =
     R"(cd {0} && mkdir -p classes/META-INF/services && cp log4j2.properties classes &&
 echo 'wavetank.Store$Factory' >classes/META-INF/services/org.apache.flink.core.fs.FileSystemFactory &&
 echo wavetank.LateRecords >classes/META-INF/services/org.apache.flink.metrics.reporter.MetricReporterFactory &&
+echo wavetank.Measurements >>classes/META-INF/services/org.apache.flink.metrics.reporter.MetricReporterFactory &&
 {1}/javac -J-XX:TieredStopAtLevel=1 -proc:none -nowarn -cp {2} -d classes *.java >javac.log 2>&1 &&
 {1}/jar c0f partial.jar -C classes . && mv partial.jar launcher.jar)";
 

@@ -50,6 +50,8 @@ FlinkSettings own_flink_settings(const FlinkFacts& facts) {
           {"taskmanager.memory.network.max", fmt::format("{}m", 32 + tasks * tasks)},
           {"parallelism.default", std::to_string(facts.parallelism)},
           {"execution.shutdown-on-application-finish", "false"},
+          {"metrics.reporter.wavetank-model.factory.class", "wavetank.Measurements"},
+          {"metrics.reporter.wavetank-model.interval", "1 s"},
           {"metrics.reporter.wavetank.factory.class", "wavetank.LateRecords"},
           {"metrics.reporter.wavetank.interval", "1 s"}};
 }

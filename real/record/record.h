@@ -280,6 +280,8 @@ struct RecordHeader {
   std::vector<UnknownCall> unknown_calls = {};
   std::vector<ControlRun> controls = {};
   std::vector<scenarios::ClientFact> flink_facts = {};  ///< the versions of the job's connectors
+  /// What an engine's processes have measured of the user's job, for its import. Each value is JSON.
+  std::vector<scenarios::ClientFact> measurements = {};
 };
 
 struct TimeSpan {
@@ -355,7 +357,7 @@ BOOST_DESCRIBE_STRUCT(ControlRun, (), (kind, passed, note))
 BOOST_DESCRIBE_STRUCT(RecordHeader, (),
                       (scenario, path, seed, kafka_version, began_unix_ms, query, nodes, inputs, parallel_runs,
                        longest_stall, strict, schemas, digest, preloaded, flink_version, checkpoint_interval,
-                       replaced_settings, unknown_calls, controls, flink_facts))
+                       replaced_settings, unknown_calls, controls, flink_facts, measurements))
 BOOST_DESCRIBE_STRUCT(TimeSpan, (), (from, to))
 BOOST_DESCRIBE_STRUCT(FaultOutcome, (), (ledger, disrupted, lanes))
 BOOST_DESCRIBE_STRUCT(Record, (), (header, input, streams, events, exchanges, faults, ending, logs, hops, disks))

@@ -177,6 +177,7 @@ void Secrets::hide(Record& record) const {
   for (InputEntry& entry : record.input) entry.error = hidden(std::move(entry.error));
   record.ending.survey.waiting_requests = hidden(std::move(record.ending.survey.waiting_requests));
   for (ProcessEvent& event : record.events) mask(event.text);
+  for (scenarios::ClientFact& each : record.header.measurements) mask(each.value);
   for (Exchange& exchange : record.exchanges) {
     mask(exchange.client_id);
     mask(exchange.member);

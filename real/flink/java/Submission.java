@@ -68,6 +68,7 @@ public final class Submission extends StreamExecutionEnvironment {
   private static Object watched(Class<?> type, Object target) {
     return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
       boolean submits = method.getName().equals("execute");
+      if (submits) JobDescription.write((StreamGraph) arguments[0]);
       if (submits) inspect((StreamGraph) arguments[0]);
       Object result;
       try {
