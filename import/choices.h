@@ -14,7 +14,8 @@ enum class Basis : uint8_t {
   kRead,     ///< an input contains it
   kDerived,  ///< it follows from the inputs, or is a default of the real system
   kGuessed,  ///< no input determines it
-  kGiven     ///< set on the command line
+  kGiven,    ///< set on the command line
+  kMeasured  ///< a real run of the job has shown it
 };
 
 struct Choice {

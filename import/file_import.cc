@@ -9,6 +9,7 @@
 
 #include "env/escape.h"
 #include "env/text.h"
+#include "import/flink/tested_draft.h"
 #include "import/linked/linked_keys.h"
 #include "scenarios/text/name.h"
 #include "scenarios/text/override.h"
@@ -192,11 +193,16 @@ Result<FileImport> import_files(const Importer& importer, const FileImportReques
   Result<RealInputs> inputs = read_inputs(importer, request.paths, request.selection);
   if (!inputs) return tl::unexpected(inputs.error());
   Choices choices(request.settings);
+  if (request.tested != nullptr) choose_tested_version(*request.tested, *inputs, choices);
+  Choices linked = request.link ? choices : Choices(request.settings);
+  if (RealInputs files = *inputs; request.link) choose_from_files(importer, files, linked);
+  if (request.tested != nullptr) add_tested_settings(*request.tested, *inputs, choices);
   choose_from_files(importer, *inputs, choices);
   const bool open_in_files = !choices.questions().empty();
-  const Choices linked = request.link ? choices : Choices(request.settings);
   JobDraft job(inputs->topics, choices);
-  if (const Result<void> drafted = importer.draft_job(*inputs, choices, job); !drafted)
+  if (request.tested != nullptr)
+    draft_tested_job(*request.tested, *inputs, choices, job);
+  else if (const Result<void> drafted = importer.draft_job(*inputs, choices, job); !drafted)
     return tl::unexpected(drafted.error());
   if (const Result<void> done = choices.answered(); !done)
     return make_error(done.error().code,

@@ -25,12 +25,15 @@ struct FileImport {
   std::vector<std::string> next_steps;  ///< arguments, with {} for the scenario file
 };
 
+struct TestedJob;
+
 struct FileImportRequest {
   std::vector<std::string> paths;
   std::vector<std::string> settings;  ///< "KEY=VALUE", with scenario keys
   Selection selection;
-  std::string output;  ///< where the scenario will be
-  bool link = false;   ///< the scenario refers to the files for their settings
+  std::string output;                 ///< where the scenario will be
+  bool link = false;                  ///< the scenario refers to the files for their settings
+  const TestedJob* tested = nullptr;  ///< not null: the Flink job that the files configure
 };
 
 /// Fails for an unreadable file, with a list of the values that must be given, and for settings that are invalid.

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "engine/job/graph.h"
 #include "env/escape.h"
 #include "import/flink/flink_text.h"
 #include "import/rounding.h"
@@ -17,6 +18,17 @@ namespace {
 constexpr double kGuessedEntryBytes = 500;
 /// Only for the length of a run: the bytes per second at which a worker is expected to restore state.
 constexpr double kRestoreSpeed = 80e6;
+
+std::string flow_list(std::vector<std::string> items) {
+  for (std::string& item : items) item = escape::yaml(item);
+  return items.size() == 1 ? items.front() : fmt::format("[{}]", fmt::join(items, ", "));
+}
+
+std::string flow_map(const std::vector<Setting>& settings) {
+  std::vector<std::string> pairs;
+  for (const Setting& setting : settings) pairs.push_back(setting.key + ": " + flow_list(setting.values));
+  return fmt::format("{{{}}}", fmt::join(pairs, ", "));
+}
 
 }  // namespace
 
@@ -120,6 +132,26 @@ void JobDraft::add_stand_in(bool may_have_state) {
   }
   add_sink("results", stream);
   vertices_.clear();
+}
+
+void JobDraft::add_graph(const engine::JobSpec& graph, std::vector<ImportedVertex> vertices) {
+  vertices_ = std::move(vertices);
+  for (const engine::VertexSpec& vertex : graph.vertices) {
+    if (vertex.kind == engine::VertexKind::kSource) {
+      set("job.sources." + sources_.emplace_back(vertex.name), "{}");
+      continue;
+    }
+    const bool sink = vertex.kind == engine::VertexKind::kSink;
+    const std::string key = (sink ? "job.sinks." : "job.operators.") + vertex.name;
+    set(key, flow_map({{"from", vertex.inputs}}));
+    // Otherwise the vertex follows its input, also when the user changes the parallelism of the sources.
+    if (vertex.parallelism != graph.vertex(vertex.inputs.front()).parallelism)
+      set(key + ".parallelism", std::to_string(vertex.parallelism));
+    if (sink)
+      sinks_.push_back(vertex.name);
+    else
+      set(key + "." + vertex.type, flow_map(vertex.settings));
+  }
 }
 
 /// Returns the highest rate of a source, per second.

@@ -8,6 +8,10 @@
 #include "import/choices.h"
 #include "import/files/topics.h"
 
+namespace wavetank::engine {
+struct JobSpec;
+}
+
 namespace wavetank::imports {
 
 /// The names of the vertices whose output forms one stream.
@@ -33,6 +37,8 @@ class JobDraft {
   std::string add_shuffle(const std::string& key, const Stream& from);
   /// A source, an aggregate unless the job has no state, and a sink.
   void add_stand_in(bool may_have_state);
+  /// A whole job, without the settings of its sources and sinks. The caller chooses its state and its keys.
+  void add_graph(const engine::JobSpec& graph, std::vector<ImportedVertex> vertices);
 
   /// Sets a key that is part of the scenario's structure, and so is not listed as a choice.
   void set(const std::string& key, const std::string& value) { structure_.push_back(key + "=" + value); }

@@ -10,6 +10,7 @@
 #include "cli/build.h"
 #include "cli/commands.h"
 #include "env/escape.h"
+#include "program/import_measurements.h"
 #include "program/real_search.h"
 #include "real/application/duplicated_input.h"
 #include "real/application/known_failures.h"
@@ -43,7 +44,7 @@ class ApplicationTest {
   ~ApplicationTest() { runs_.on_reproducer(nullptr); }
 
   /// Fails if a record or the reference cannot be read, or `keep` fails.
-  Result<scenarios::SuiteResult> run(const KeepScenario& keep, std::string& remark) {
+  Result<scenarios::SuiteResult> run(const KeepScenario& keep, std::string& remark, std::string& next_step) {
     if (const Result<void> prepared = prepare(); !prepared) return tl::unexpected(prepared.error());
     Result<real::FaultFreeOutcome> made = real::run_without_faults(scenario_, fault_free_settings(), *keeper_);
     if (!made) return tl::unexpected(made.error());
@@ -59,7 +60,11 @@ class ApplicationTest {
     }
     scenario_ = fault_free_.scenario;
     for (scenarios::RunResult& run : fault_free_.suite.runs) run.command = origin();
-    return fault_free_.remark.empty() ? inject_faults(fault_free_.suite, remark) : fault_free_.suite;
+    Result<scenarios::SuiteResult> suite =
+        fault_free_.remark.empty() ? inject_faults(fault_free_.suite, remark) : fault_free_.suite;
+    if (suite && fault_free_.remark.empty() && request_.command != Command::kReplay)
+      next_step += leave_measurements(scenario_, fault_free_.records.steady.front(), *suite);
+    return suite;
   }
 
  private:
@@ -210,6 +215,7 @@ int test_scenarios(const Request& request, const std::vector<scenarios::Scenario
   std::optional<scenarios::SuiteResult> whole;
   size_t number = 0;
   std::string remark;
+  std::string next_step;
   bool by_reference = false;
   for (const scenarios::Scenario& scenario : scenarios) {
     const bool application = real::application_of(scenario) != nullptr;
@@ -222,14 +228,14 @@ int test_scenarios(const Request& request, const std::vector<scenarios::Scenario
     runs.use_learning({});
     Result<scenarios::SuiteResult> part =
         application || request.real.testing
-            ? ApplicationTest(own, scenario, ++number, runs).run(keep, remark)
+            ? ApplicationTest(own, scenario, ++number, runs).run(keep, remark, next_step)
             : runs.run({.scenarios = {scenario}, .seeds = own.seeds, .max_fail = own.max_fail});
     if (!part) return real_failure(part.error());
     whole = whole ? scenarios::joined(std::move(*whole), std::move(*part)) : std::move(*part);
     if (const int code = scenarios::exit_code(*whole); code == kInterrupted || code == kUsageError) break;
   }
   return runs.report(std::move(whole).value_or(scenarios::SuiteResult()),
-                     remark + std::string(by_reference ? kReferenceNote : ""));
+                     remark + std::string(by_reference ? kReferenceNote : "") + next_step);
 }
 
 }  // namespace wavetank::cli

@@ -1,9 +1,10 @@
-// `wavetank import`: creates a scenario from a real system's files, or from the REST API of a Flink job.
+// `wavetank import`: creates a scenario from a real system's files, or from a Flink job's test or REST API.
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <unistd.h>
 
 #include <CLI/CLI.hpp>
+#include <algorithm>
 #include <filesystem>
 #include <tuple>
 
@@ -16,10 +17,14 @@
 #include "env/text.h"
 #include "import/flink/job_manager.h"
 #include "import/flink/rest_client.h"
+#include "import/flink/tested_job.h"
 #include "io/checksum.h"
 #include "io/output_file.h"
 #include "program/commands.h"
+#include "program/import_cost_run.h"
+#include "program/import_measurements.h"
 #include "program/import_text.h"
+#include "program/real_runs.h"
 #include "scenarios/text/sources.h"
 
 namespace wavetank::cli {
@@ -33,6 +38,7 @@ struct ImportRequest {
   std::string watch;
   std::string timeout;
   std::string save;
+  std::string cost_records;  ///< "": the cost is not measured
   bool trial = true;
   bool link = false;
   const imports::Importer* importer = nullptr;
@@ -82,12 +88,17 @@ void describe_rest_options(CLI::App& command, ImportRequest& own, Request& reque
   add_text(command, "--timeout", own.timeout, "TIME", "Timeout for each request, including retries (default: 10s)");
   add_text(command, "--save", own.save, "DIR",
            "Save the responses, without secrets, to this folder for a later import");
+  command
+      .add_flag("--measure-cost{100k}", own.cost_records,
+                "Time a tested job in one real run in wall time, with N records (default: 100k)")
+      ->type_name("[=N]");
   command.add_flag_callback(
-      "--no-trial", [&own] { own.trial = false; }, "Skip the trial runs that compare the scenario with the real job");
+      "--no-trial", [&own] { own.trial = false; }, "Skip the trial runs of the scenario");
   add_jobs(command, request, "Number of trial runs in parallel (default: one per processor)");
 }
 
 constexpr const char* kFlinkHelp =
+    "  wavetank import flink wavetank-test.yaml -o job.yaml --set workload.rate=20k/s --set workload.keys.count=5000k\n"
     "  wavetank import flink http://jobmanager:8081 -o job.yaml\n"
     "  wavetank import flink https://flink.example.org --job orders -o orders.yaml --save orders-responses\n"
     "  wavetank import flink orders-responses -o orders.yaml --set failures.mtbf=3d\n"
@@ -106,7 +117,9 @@ void describe_importer(CLI::App& outer, const imports::Importer& importer, Impor
           flink ? "DIR|FILE|URL" : "FILE", request.paths,
           fmt::format(
               "Such files, manifests, Compose and .env files, and the output of `kafka-topics --describe`{}",
-              flink ? "; a folder of saved responses, a HistoryServer archive, or a JobManager (read only)" : ""))
+              flink ? "; the scenario, results or run record of a test; a folder of saved responses, a HistoryServer "
+                      "archive, or a JobManager (read only)"
+                    : ""))
       ->required()
       ->type_name("");
   add_scenario_output(command, "-o,--output", own.output,
@@ -174,22 +187,82 @@ bool write_import(const std::string& path, const std::string& text) {
   return written.has_value();
 }
 
-int import_from_files(const Request& request, const ImportRequest& own) {
-  if (!own.save.empty() || !own.watch.empty())
-    return complain({.message = "--save and --watch need the URL of a JobManager"});
+/// Prints the report of `wavetank run`, whose verdict is not that of the import.
+int report_recovery(const Request& request, const std::string& path) {
+  say("\n");
+  const int code = run_scenarios({.paths = {path}, .jobs = request.jobs, .failures = "", .profile = request.profile});
+  return code == kDifferent || code == kInconclusive ? kHeld : code;
+}
+
+/// `tested` is null unless the files configure a job whose test, at `test_path`, has measured it.
+int import_from_files(const Request& request, const ImportRequest& own, const imports::TestedJob* tested = nullptr,
+                      const std::string& test_path = {}) {
   const Result<imports::FileImport> done = imports::import_files(
-      *own.importer, {request.paths, request.settings, {own.job, own.profile}, own.output, own.link});
+      *own.importer, {request.paths, request.settings, {own.job, own.profile}, own.output, own.link, tested});
   if (!done) return complain(done.error());
   if (!spares_inputs() || !may_replace_import(own.output)) return kUsageError;
-  const std::string files = escape::terminal(fmt::to_string(fmt::join(request.paths, ", ")));
+  std::vector<std::string> sources = request.paths;
+  if (tested != nullptr) sources.insert(sources.begin(), test_path);
+  const std::string files = escape::terminal(fmt::to_string(fmt::join(sources, ", ")));
   if (!write_import(own.output, fmt::format("{}{}.\n{}{}", kImportedComment, files,
                                             guess_comments(done->summary.choices), done->yaml)))
     return kOwnFailure;
   say(render_import(done->summary, {.color = colors(request)}), columns(request));
+  if (const int code = tested != nullptr && own.trial ? report_recovery(request, own.output) : kHeld; code != kHeld)
+    return code;
   std::string next = "\nNext:\n  wavetank run {}\n";
   for (const std::string& step : done->next_steps) next += "  wavetank " + step + "\n";
   say(replaced(next, "{}", escape::shell(own.output)));
   return kHeld;
+}
+
+Result<imports::TestedJob> tested_job_in(const Measurements& measurements) {
+  Result<imports::TestedJob> tested =
+      imports::read_tested_job(reports::to_line(measurements.document), measurements.path);
+  if (tested) tested->summary = "A TaskManager dies. " + measurements.verdict();
+  return tested;
+}
+
+/// The run takes a minute, so an import that would fail anyway does so first.
+int measure_costs(const Request& request, const ImportRequest& own, const imports::TestedJob& tested,
+                  Measurements& measurements) {
+  constexpr uint64_t kFewestRecords = 1000;
+  constexpr uint64_t kMostRecords = 2'000'000;
+  uint64_t records = 0;
+  if (!parse_option(own.cost_records, records) || records < kFewestRecords || records > kMostRecords)
+    return complain({.message = "--measure-cost takes a number of records from 1k to 2000k"});
+  const Result<imports::FileImport> possible = imports::import_files(
+      *own.importer, {request.paths, request.settings, {own.job, own.profile}, own.output, own.link, &tested});
+  if (!possible) return complain(possible.error());
+  if (!spares_inputs() || !may_replace_import(own.output)) return kUsageError;
+  const tl::expected<real::Record, int> timed = run_for_costs(measurements.scenario(), records);
+  if (!timed) return timed.error();
+  const Result<void> added = add_costs(*timed, measurements);
+  return added ? kHeld : real_failure(added.error());
+}
+
+/// A configuration among the paths of `request` replaces the one with which the test ran.
+int import_tested_job(Request request, const ImportRequest& own, Measurements measurements) {
+  Result<imports::TestedJob> tested = tested_job_in(measurements);
+  if (!tested) return complain(tested.error());
+  const Result<imports::RealInputs> given = imports::read_inputs(*own.importer, request.paths, {own.job});
+  if (!given) return complain(given.error());
+  if (const std::string file = measurements.configuration();
+      !file.empty() && given->settings.all().empty() && given->pods.kind.empty()) {
+    if (std::error_code ignored; !std::filesystem::exists(file, ignored))
+      return complain(
+          {.message = escape::terminal(fmt::format(
+               "the test ran with {}, which is missing; add the job's configuration to this command", file))});
+    request.paths.insert(request.paths.begin(), file);
+  }
+  if (!own.cost_records.empty()) {
+    if (const int code = measure_costs(request, own, *tested, measurements); code != kHeld) return code;
+    tested = tested_job_in(measurements);
+    if (!tested) return complain(tested.error());
+    if (std::ranges::none_of(tested->chains, [](const imports::TestedChain& each) { return each.cost.has_value(); }))
+      return complain({.message = "--measure-cost: no operator of the test was timed; run the test again"});
+  }
+  return import_from_files(request, own, &*tested, measurements.path);
 }
 
 /// `request` has the paths of the files that accompany the responses in `sources`.
@@ -237,10 +310,24 @@ int import_job(Request request, const ImportRequest& own) {
   if (!settings) return complain(settings.error());
   request.settings = *settings;
   std::vector<std::string> responses;
-  for (std::string& path : std::exchange(request.paths, {}))
-    (own.importer->name == "flink" && imports::holds_answers(path) ? responses : request.paths)
-        .push_back(std::move(path));
-  return responses.empty() ? import_from_files(request, own) : import_flink_job(request, own, responses);
+  std::vector<Measurements> tests;
+  const bool flink = own.importer->name == "flink";
+  for (std::string& path : std::exchange(request.paths, {})) {
+    std::optional<Result<Measurements>> test = flink ? find_measurements(path) : std::nullopt;
+    if (test && !*test) return complain({.message = escape::terminal(test->error().message)});
+    if (test)
+      tests.push_back(std::move(**test));
+    else
+      (flink && imports::holds_answers(path) ? responses : request.paths).push_back(std::move(path));
+  }
+  if (tests.size() + (responses.empty() ? 0 : 1) > 1)
+    return complain({.message = "import flink takes either one test or the responses of a running job"});
+  if (tests.empty() && !own.cost_records.empty())
+    return complain({.message = "--measure-cost needs the scenario of a test; run `wavetank test` on the job first"});
+  if (!responses.empty()) return import_flink_job(request, own, responses);
+  if (!own.save.empty() || !own.watch.empty())
+    return complain({.message = "--save and --watch need the URL of a JobManager"});
+  return tests.empty() ? import_from_files(request, own) : import_tested_job(request, own, std::move(tests.front()));
 }
 
 }  // namespace

@@ -20,7 +20,7 @@ using reports::padded;
 using reports::width_of;
 
 std::string_view name_of_basis(Basis basis) {
-  constexpr std::string_view kNames[] = {"read", "derived", "guessed", "given"};
+  constexpr std::string_view kNames[] = {"read", "derived", "guessed", "given", "measured"};
   return kNames[static_cast<size_t>(basis)];
 }
 
@@ -50,12 +50,14 @@ std::string render_import(const imports::ImportSummary& summary, const reports::
   text += "\nSettings (override any with --set KEY=VALUE):\n";
   size_t keys = 0;
   size_t values = 0;
+  size_t bases = width_of("guessed");
   for (const Choice& choice : summary.choices) {
     keys = std::max(keys, width_of(choice.key));
     values = std::max(values, width_of(choice.value));
+    bases = std::max(bases, name_of_basis(choice.basis).size());
   }
   for (const Choice& choice : summary.choices) {
-    const std::string basis = padded(std::string(name_of_basis(choice.basis)), 7);
+    const std::string basis = padded(std::string(name_of_basis(choice.basis)), bases);
     text += fmt::format("  {}  {}  {}  {}\n", padded(choice.key, keys), padded(escape::terminal(choice.value), values),
                         choice.basis == Basis::kGuessed ? ink.doubt(basis) : basis, ink.faint(choice.from));
   }
@@ -100,8 +102,9 @@ std::string render_comparison(const std::vector<imports::Comparison>& rows, cons
 std::string guess_comments(const std::vector<Choice>& choices) {
   std::string text;
   for (const Choice& choice : choices)
-    if (choice.basis == Basis::kGuessed)
-      text += fmt::format("# Guessed: {} = {} ({})\n", choice.key, choice.value, choice.from);
+    if (choice.basis == Basis::kGuessed || choice.basis == Basis::kMeasured)
+      text += fmt::format("# {}: {} = {} ({})\n", choice.basis == Basis::kGuessed ? "Guessed" : "Measured", choice.key,
+                          choice.value, choice.from);
   return text;
 }
 

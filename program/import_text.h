@@ -23,7 +23,7 @@ std::string render_mapping(const imports::FlinkJob& job, const imports::Mapping&
 std::string render_comparison(const std::vector<imports::Comparison>& rows, const imports::Trial& trial,
                               const reports::TerminalOptions& options);
 
-/// A comment line for each guess, with its reason.
+/// A comment line for each guess and each measured value, with its reason.
 std::string guess_comments(const std::vector<imports::Choice>& choices);
 
 /// The text of the scenario file. `where` is the origin of the responses, without credentials.

@@ -59,6 +59,11 @@ struct FlinkVertex {
   std::optional<Duration> starting;  ///< from deployment until running, of the slowest task
   uint64_t state_bytes = 0;          ///< in the latest checkpoint
   std::optional<Duration> sync;      ///< the synchronous part of that checkpoint, on average
+
+  // Only a test knows these.
+  bool knows_output = false;        ///< the load's `out` also holds for a vertex that ends in a sink
+  bool knows_sink_mode = false;     ///< the caller of map_graph() chooses the mode of its sink
+  bool aggregates_per_key = false;  ///< it has keyed state, and emits a record for each record
 };
 
 struct FlinkWorker {

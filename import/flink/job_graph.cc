@@ -67,6 +67,7 @@ std::string vertex_name(const FlinkVertex& vertex) {
 /// "plain" or "upsert" where the plan shows that the vertex's first sink does not use transactions; otherwise "". A
 /// legacy sink shows nothing: it can commit without a committer.
 std::string sink_mode(const FlinkJob& job, const FlinkVertex& vertex) {
+  if (vertex.knows_sink_mode) return {};
   const auto sink = std::ranges::find_if(vertex.operators, is_sink);
   if (sink == vertex.operators.end() || !sink->name.ends_with(": Writer")) return {};
   for (const FlinkVertex& other : job.vertices)
@@ -141,7 +142,8 @@ class GraphMapper {
       return;
     }
     const bool measured = planned.load.out && real_in > 0 && (real_out > 0 || planned.load.in);
-    if (!measured || planned.readers == 0 || std::ranges::any_of(vertex.operators, is_local_aggregate)) return;
+    const bool counts_output = planned.readers != 0 || vertex.knows_output;
+    if (!measured || !counts_output || std::ranges::any_of(vertex.operators, is_local_aggregate)) return;
     // A source alone in its chain emits what it reads, whatever rate was given.
     if (planned.source != nullptr && vertex.operators.size() == 1) return;
     const double passed = real_out / real_in;
@@ -213,6 +215,7 @@ class GraphMapper {
       best_cost = cost;
       if (error <= tolerance) break;
     }
+    graph_.cost = best_cost;
     for (PlannedTask& task : tasks_) task.operators = operators_for(task, best_cost, tolerance);
   }
 
@@ -379,7 +382,7 @@ class GraphMapper {
                                                                 : fmt::to_string(fmt::join(chain.parts, ", "))});
     const VertexStandIn stand_in{.stateful = planned.stateful,
                                  .has_sink = planned.readers == 0,
-                                 .knows_sink_mode = !sink_mode(job_, vertex).empty()};
+                                 .knows_sink_mode = vertex.knows_sink_mode || !sink_mode(job_, vertex).empty()};
     name_operators(vertex, stand_in, choices_);
     name_edges(job_, vertex, stand_in, choices_);
   }

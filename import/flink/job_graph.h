@@ -25,6 +25,7 @@ struct JobGraph {
   std::vector<SimulatedTask> tasks;
   double utilisation = 0;          ///< of the busiest real tasks; 0: not measured
   std::string busiest;             ///< their name
+  double cost = 0;                 ///< seconds per record and operator that give them that load, if keys are even
   uint32_t tasks_of_a_slot = 1;    ///< simulated tasks that share a slot
   std::optional<Duration> window;  ///< the shortest
   std::optional<uint64_t> keys;    ///< results of one real window

@@ -150,6 +150,8 @@ std::optional<StatefulOperator> find_stateful(const FlinkVertex& vertex) {
   if (window && std::max(window->every, window->length) > kLongestWindow) window.reset();
   std::optional<StatefulOperator> found = vertex.inputs.size() == 2 ? find_join(op, window) : std::nullopt;
   if (!found) found = find_single_input(op, window);
+  if (!found && vertex.aggregates_per_key)
+    found = {"running_aggregate", {}, {"the logic of {} (simulated as an aggregate for each key)"}};
   if (found && ((window && window->processing_time) || has_text(op, "isRowTime=false")))
     found->differences.push_back(
         fmt::format("processing time in {} {{}} (simulated in event time)", window ? "window" : "the join"));

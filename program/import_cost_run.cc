@@ -1,0 +1,88 @@
+// Computing takes no virtual time, so only the real clock can show what a record costs.
+#include "program/import_cost_run.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "cli/commands.h"
+#include "env/escape.h"
+#include "program/real_runs.h"
+#include "real/flink/measurements.h"
+#include "real/reference/runtime.h"
+#include "scenarios/text/name.h"
+
+namespace wavetank::cli {
+namespace {
+
+/// For how long the whole input would be sent without its burst.
+constexpr uint64_t kCostInputSeconds = 40;
+/// A test's JVMs start fast and compile little. These options restore the defaults that production has.
+constexpr const char* kProductionJvm =
+    "_JAVA_OPTIONS=-XX:TieredStopAtLevel=4 -XX:+BytecodeVerificationRemote -Xshare:off";
+
+void tell_of_cost_run(const std::string& line) { fmt::print(stderr, "{}\n", escape::terminal(line)); }
+
+void prepare_cost_scenario(scenarios::Scenario& scenario, uint64_t records) {
+  scenario.name = scenarios::as_scenario_name(scenario.name + " cost");
+  scenario.faults = {};
+  scenario.expect = {.converge_within = std::max(scenario.expect.converge_within, 10_min)};
+  real::ApplicationSpec& spec = *real::application_of(scenario);
+  // A run ends only after a checkpoint, and a further interval.
+  if (spec.flink.facts.checkpoint_interval > 5_s)
+    spec.flink.properties.insert(spec.flink.properties.end(),
+                                 {"execution.checkpointing.interval=5s", "execution.checkpointing.min-pause=0s"});
+  spec.flink.env.insert(spec.flink.env.begin(), {kProductionJvm, fmt::format("{}=1", real::kMeasureFlinkCost)});
+  real::configure_flink_job(spec);
+  const auto streamed = static_cast<uint64_t>(std::ranges::count(spec.inputs, false, &real::InputSpec::preload));
+  for (real::InputSpec& input : spec.inputs) {
+    if (input.preload) continue;
+    input.records = std::max<uint64_t>(records / streamed, kCostInputSeconds);
+    input.rate = Rate{input.records / kCostInputSeconds * 3600};
+    input.duplicate = {};
+  }
+}
+
+}  // namespace
+
+tl::expected<real::Record, int> run_for_costs(const std::string& path, uint64_t records) {
+  const auto failure = [](const Error& error) { return tl::unexpected(real_failure(error)); };
+  LoadedScenarios loaded = load_scenarios({path}, {}, /*with_applications=*/true);
+  if (complain({.problems = loaded.problems})) return tl::unexpected(kUsageError);
+  const real::ApplicationSpec* const given =
+      loaded.scenarios.size() == 1 ? real::application_of(loaded.scenarios.front()) : nullptr;
+  if (given == nullptr || !given->flink.given())
+    return failure({ErrorCode::kInvalid, fmt::format("--measure-cost: {} is not the test of a Flink job", path)});
+  scenarios::Scenario scenario = std::move(loaded.scenarios.front());
+  prepare_cost_scenario(scenario, records);
+  if (complain({.problems = experiment_of(scenario, {})->problems(/*isolated=*/true)}))
+    return tl::unexpected(kUsageError);
+
+  const Request request{.failures = "", .real = {.wanted = true, .wall_time = true, .testing = true}};
+  const auto opened = RealRuns::open(request, {}, /*with_kafka=*/true);
+  if (!opened) return tl::unexpected(opened.error());
+  RealRuns& runs = **opened;
+  real::RealOptions options = runs.options();
+  options.progress = tell_of_cost_run;
+  const real::Runtime& runtime = real::runtime_of(scenario);
+  real::ApplicationSpec& spec = *real::application_of(scenario);
+  if (const Result<void> prepared = runtime.prepare(spec, options); !prepared) return failure(prepared.error());
+  runs.begin_test();
+  const auto run = [&] {
+    return runs.run({.scenarios = {scenario},
+                     .seeds = {1},
+                     .origin = "wavetank import flink --measure-cost",
+                     .preparatory = true,
+                     .inputs = {{1, real::InputVariant::kBurst}}});
+  };
+  scenarios::SuiteResult suite = run();
+  if (!suite.runs.empty() && !runtime.adopt_settings(suite.runs.front().trouble, spec).empty()) suite = run();
+  if (suite.interrupted || suite.runs.empty()) return tl::unexpected(kInterrupted);
+  Result<real::Record> record = runs.record_of(suite.runs.front());
+  if (!record || record->ending.caught_up == Time::never())
+    return failure({ErrorCode::kInvalid, "--measure-cost: the job did not work off its input",
+                    suite.runs.front().trouble + "\nFor a slow job, send fewer records, as with --measure-cost=10k."});
+  return std::move(*record);
+}
+
+}  // namespace wavetank::cli

@@ -1,0 +1,38 @@
+// The file in which `wavetank test` leaves its measurements of a Flink job, and the ways to it from a command line.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "real/record/record.h"
+#include "reports/json_value.h"
+#include "scenarios/result.h"
+
+namespace wavetank::cli {
+
+struct Measurements {
+  reports::JsonValue document;
+  std::string path;    ///< of the file or the run record that it came from
+  bool stored = true;  ///< false: `path` is a run record
+
+  /// The test's scenario and its job's configuration file, as this process reaches them; "": it has none.
+  std::string scenario() const;
+  std::string configuration() const;
+  /// A sentence with the test's verdict.
+  std::string verdict() const;
+};
+
+/// Writes NAME.measured.json beside the scenario NAME.yaml of a Flink job, from one of its fault-free runs and the
+/// result of its whole test. Returns the lines with which a passing test ends. Does nothing for another application, a
+/// reproducer or a test without a verdict, and only warns if it may not write the file.
+std::string leave_measurements(const scenarios::Scenario& scenario, const real::Record& fault_free,
+                               const scenarios::SuiteResult& suite);
+
+/// Nothing if `path` is not from a test. It may be that file, its folder, the test's scenario or results, a run record,
+/// a folder of `--keep`, or a log in there.
+std::optional<Result<Measurements>> find_measurements(const std::string& path);
+
+/// Adds what `timed`, a run in wall time, shows. The file is rewritten if there is one.
+Result<void> add_costs(const real::Record& timed, Measurements& measurements);
+
+}  // namespace wavetank::cli
