@@ -9,6 +9,7 @@
 
 #include "cli/build.h"
 #include "cli/commands.h"
+#include "cli/output.h"
 #include "env/escape.h"
 #include "program/import_measurements.h"
 #include "program/real_search.h"
@@ -234,8 +235,10 @@ int test_scenarios(const Request& request, const std::vector<scenarios::Scenario
     whole = whole ? scenarios::joined(std::move(*whole), std::move(*part)) : std::move(*part);
     if (const int code = scenarios::exit_code(*whole); code == kInterrupted || code == kUsageError) break;
   }
-  return runs.report(std::move(whole).value_or(scenarios::SuiteResult()),
-                     remark + std::string(by_reference ? kReferenceNote : "") + next_step);
+  const int code = runs.report(std::move(whole).value_or(scenarios::SuiteResult()),
+                               remark + std::string(by_reference ? kReferenceNote : ""));
+  if (code == kHeld && !next_step.empty()) say(next_step);
+  return code;
 }
 
 }  // namespace wavetank::cli

@@ -190,6 +190,7 @@ bool write_import(const std::string& path, const std::string& text) {
 /// Prints the report of `wavetank run`, whose verdict is not that of the import.
 int report_recovery(const Request& request, const std::string& path) {
   say("\n");
+  accept_files({});  // the output has become the input
   const int code = run_scenarios({.paths = {path}, .jobs = request.jobs, .failures = "", .profile = request.profile});
   return code == kDifferent || code == kInconclusive ? kHeld : code;
 }

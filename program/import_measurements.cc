@@ -217,7 +217,7 @@ std::string leave_measurements(const scenarios::Scenario& scenario, const real::
     return warn(written.error().message);
   if (code != kHeld) return {};
   const std::string model = std::filesystem::path(scenario.path).replace_extension().string() + "-model.yaml";
-  return "To predict a recovery in production, give its rate and its number of keys:" +
+  return "\nNext, predict a recovery in production from its rate and its number of keys:" +
          fmt::format("\n  wavetank import flink {} -o {} --set workload.rate=RATE --set workload.keys.count=KEYS\n",
                      escape::terminal(escape::shell(scenario.path)), escape::terminal(escape::shell(model)));
 }
