@@ -242,20 +242,28 @@ int measure_costs(const Request& request, const ImportRequest& own, const import
   return added ? kHeld : real_failure(added.error());
 }
 
-/// A configuration among the paths of `request` replaces the one with which the test ran.
-int import_tested_job(Request request, const ImportRequest& own, Measurements measurements) {
-  Result<imports::TestedJob> tested = tested_job_in(measurements);
-  if (!tested) return complain(tested.error());
+/// Adds the files with which the test ran, unless `request` has others of their kind.
+Result<void> add_files_of_test(const Measurements& measurements, Request& request, ImportRequest& own) {
   const Result<imports::RealInputs> given = imports::read_inputs(*own.importer, request.paths, {own.job});
-  if (!given) return complain(given.error());
-  if (const std::string file = measurements.configuration();
-      !file.empty() && given->settings.all().empty() && given->pods.kind.empty()) {
+  if (!given) return tl::unexpected(given.error());
+  const bool configured = !given->settings.all().empty() || !given->pods.kind.empty();
+  if (!configured && own.job.empty()) own.job = measurements.deployment();
+  for (const std::string& file :
+       {given->sql ? "" : measurements.sql_script(), configured ? "" : measurements.configuration()}) {
+    if (file.empty()) continue;
     if (std::error_code ignored; !std::filesystem::exists(file, ignored))
-      return complain(
-          {.message = escape::terminal(fmt::format(
-               "the test ran with {}, which is missing; add the job's configuration to this command", file))});
+      return make_error(ErrorCode::kNotFound,
+                        fmt::format("the test ran with {}, which is missing; add that file's new path to this command",
+                                    escape::terminal(file)));
     request.paths.insert(request.paths.begin(), file);
   }
+  return {};
+}
+
+int import_tested_job(Request request, ImportRequest own, Measurements measurements) {
+  Result<imports::TestedJob> tested = tested_job_in(measurements);
+  if (!tested) return complain(tested.error());
+  if (const Result<void> added = add_files_of_test(measurements, request, own); !added) return complain(added.error());
   if (!own.cost_records.empty()) {
     if (const int code = measure_costs(request, own, *tested, measurements); code != kHeld) return code;
     tested = tested_job_in(measurements);

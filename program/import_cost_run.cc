@@ -4,8 +4,10 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cstdlib>
 
 #include "cli/commands.h"
+#include "cli/run_one.h"
 #include "env/escape.h"
 #include "program/real_runs.h"
 #include "real/flink/measurements.h"
@@ -17,9 +19,10 @@ namespace {
 
 /// For how long the whole input would be sent without its burst.
 constexpr uint64_t kCostInputSeconds = 40;
-/// A test's JVMs start fast and compile little. These options restore the defaults that production has.
+/// A test's JVMs start fast and compile little. These options restore the defaults that production has, among
+/// them the JDK's own class archive.
 constexpr const char* kProductionJvm =
-    "_JAVA_OPTIONS=-XX:TieredStopAtLevel=4 -XX:+BytecodeVerificationRemote -Xshare:off";
+    "_JAVA_OPTIONS=-XX:TieredStopAtLevel=4 -XX:+BytecodeVerificationRemote -XX:SharedArchiveFile=";
 
 void tell_of_cost_run(const std::string& line) { fmt::print(stderr, "{}\n", escape::terminal(line)); }
 
@@ -28,6 +31,7 @@ void prepare_cost_scenario(scenarios::Scenario& scenario, uint64_t records) {
   scenario.faults = {};
   scenario.expect = {.converge_within = std::max(scenario.expect.converge_within, 10_min)};
   real::ApplicationSpec& spec = *real::application_of(scenario);
+  spec.ready_within = std::max(spec.ready_within, 5_min);
   // A run ends only after a checkpoint, and a further interval.
   if (spec.flink.facts.checkpoint_interval > 5_s)
     spec.flink.properties.insert(spec.flink.properties.end(),
@@ -68,6 +72,10 @@ tl::expected<real::Record, int> run_for_costs(const std::string& path, uint64_t 
   real::ApplicationSpec& spec = *real::application_of(scenario);
   if (const Result<void> prepared = runtime.prepare(spec, options); !prepared) return failure(prepared.error());
   runs.begin_test();
+  if (double load = 0; ::getloadavg(&load, 1) == 1 && load > processors())
+    tell_of_cost_run(
+        fmt::format("warning: the load average is {:.1f} on {} cores, so the start-up times will be too long.", load,
+                    processors()));
   const auto run = [&] {
     return runs.run({.scenarios = {scenario},
                      .seeds = {1},
@@ -79,7 +87,8 @@ tl::expected<real::Record, int> run_for_costs(const std::string& path, uint64_t 
   if (!suite.runs.empty() && !runtime.adopt_settings(suite.runs.front().trouble, spec).empty()) suite = run();
   if (suite.interrupted || suite.runs.empty()) return tl::unexpected(kInterrupted);
   Result<real::Record> record = runs.record_of(suite.runs.front());
-  if (!record || record->ending.caught_up == Time::never())
+  if (!record) return failure({ErrorCode::kInvalid, "--measure-cost: the run failed", suite.runs.front().trouble});
+  if (record->ending.caught_up == Time::never())
     return failure({ErrorCode::kInvalid, "--measure-cost: the job did not work off its input",
                     suite.runs.front().trouble + "\nFor a slow job, send fewer records, as with --measure-cost=10k."});
   return std::move(*record);

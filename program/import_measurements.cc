@@ -84,9 +84,9 @@ std::string verdict_of_test(const scenarios::Scenario& scenario, const scenarios
   const std::string now = to_iso8601(std::time(nullptr) * (1_s).ns);
   const std::string faults = scenario.faults.faults.empty()
                                  ? "a search for faults"
-                                 : "only its own " + counted(scenario.faults.faults.size(), "fault");
-  return fmt::format("Real test: {}, with {}{}, on {}.", reports::verdict_of({suite}).in_capitals(), faults,
-                     suite.shard.empty() ? "" : " (shard " + suite.shard + ")", now.substr(0, now.find('T')));
+                                 : "only the scenario's " + counted(scenario.faults.faults.size(), "fault");
+  return fmt::format("Real test: {} ({}{}, {}).", reports::verdict_of({suite}).in_capitals(), faults,
+                     suite.shard.empty() ? "" : ", shard " + suite.shard, now.substr(0, now.find('T')));
 }
 
 Result<Measurements> read_measurements(const std::string& path) {
@@ -191,6 +191,8 @@ std::optional<Result<Measurements>> measurements_of_log(const std::filesystem::p
 
 std::string Measurements::scenario() const { return path_member(*this, "scenario"); }
 std::string Measurements::configuration() const { return path_member(*this, "configuration"); }
+std::string Measurements::sql_script() const { return path_member(*this, "sql_script"); }
+std::string Measurements::deployment() const { return text_member(document, "deployment"); }
 std::string Measurements::verdict() const { return escape::excerpt(text_member(document, "verdict"), 400); }
 
 std::string leave_measurements(const scenarios::Scenario& scenario, const real::Record& fault_free,

@@ -15,9 +15,12 @@ struct Measurements {
   std::string path;    ///< of the file or the run record that it came from
   bool stored = true;  ///< false: `path` is a run record
 
-  /// The test's scenario and its job's configuration file, as this process reaches them; "": it has none.
+  /// The test's scenario, and its job's configuration file and SQL script, as this process reaches them; "": none.
   std::string scenario() const;
   std::string configuration() const;
+  std::string sql_script() const;
+  /// Which of the configuration's deployments was tested; "": the only one.
+  std::string deployment() const;
   /// A sentence with the test's verdict.
   std::string verdict() const;
 };

@@ -152,6 +152,9 @@ class TestedDraft {
     vertex.aggregates_per_key = chain.keyed && keeps_count;
     if (chain.sink) {
       if (vertex.inputs.empty() && vertex.operators.size() == 1) vertex.operators.emplace_back();
+      // The filter of a side output would otherwise take the sink's name.
+      if (vertex.operators.size() == 1 && chain.records_out < chain.records_in)
+        vertex.operators.insert(vertex.operators.begin(), {"side output", ""});
       vertex.operators.back() = {tested_sink_name(tested_, chain) + ": Writer", ""};
     }
     if (const std::optional<StatefulOperator> op = find_stateful(vertex);
@@ -215,7 +218,9 @@ class TestedDraft {
   /// `sinks` are in the order of their chains.
   void choose_ends(const std::vector<std::string>& sinks) {
     // A SQL script among the files has chosen modes by the names of its tables.
-    for (const Choice& choice : choices_.all())
+    std::vector<Choice> earlier = choices_.all();
+    earlier.insert(earlier.end(), choices_.questions().begin(), choices_.questions().end());
+    for (const Choice& choice : earlier)
       if (choice.key.starts_with("job.sinks.") && choice.basis != Basis::kGiven) choices_.drop(choice.key);
     for (const SourceRate& source : sources_) {
       const TestedChain& chain = tested_.chains[source.vertex];
