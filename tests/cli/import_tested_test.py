@@ -125,7 +125,8 @@ class TestedJobs(Importing):
         self.assertNotIn("job.busy", table)
         for key in ("engine.costs.per_record", "engine.startup.process", "engine.startup.first_tasks"):
             self.assertTrue(table[key].endswith(" measured"), key)
-        self.has(table, {"job.sinks.results.mode": "transactional measured", "engine.transaction_timeout": "1h measured"})
+        self.has(table, {"job.sinks.results.mode": "transactional measured",
+                         "engine.transaction_timeout": "1h measured"})
 
     def test_a_cost_counts_blocking_but_not_the_wait_for_a_core(self):
         for running_s, runnable_s, busy_s in ((1, 3, 4), (0.2, 0, 1), (1, 5, 1)):
@@ -187,7 +188,8 @@ class TestedJobs(Importing):
         join = operator("Join[3]", "Source: orders", "Source: refunds", records=(200, 50), state=((10, 400),),
                         description="[3]:Join(joinType=[InnerJoin], where=[(id = id0)])")
         sink = operator("Sink: Writer", "Join[3]", records=(50, 50), task="Join[3]")
-        job = measurements([source(), source("refunds"), join, sink], [stream("out", records=50)], ("orders", "refunds"))
+        job = measurements([source(), source("refunds"), join, sink], [stream("out", records=50)],
+                           ("orders", "refunds"))
         self.model(job, code=2)
         self.assertIn("--set job.state=", self.output)
         self.has(self.model(job, settings=[SIZE[0], "job.state=5MB"]),
