@@ -114,7 +114,7 @@ if(NOT CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
 endif()
 wavetank_module(supervisor ${wavetank_without_tracer} BUSY supervisor/*.cc WARM "^supervisor/" USES env io sim
                 LINK ${CMAKE_DL_LIBS})  # libseccomp is loaded at run time
-wavetank_module(real APART real/host/loop.cc real/run/http_session.cc USES verify_job systems reports supervisor
+wavetank_module(real APART real/host/loop.cc real/run/http_session.cc USES verify_job systems reports supervisor import
                 LINK rdkafka minizip pugixml ZLIB::ZLIB nlohmann_json::nlohmann_json Threads::Threads
                 HEADERS_OF systems_pipeline)
 include(cmake/flink_launcher.cmake)
