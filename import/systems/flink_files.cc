@@ -18,8 +18,8 @@ namespace wavetank::imports {
 namespace {
 
 /// flink-conf.yaml is not YAML: each line is cut at `#` and split at the first ": ", and one without a value is
-/// skipped. Nothing if `file` is not like that.
-std::vector<Property> parse_flat_options(const TextFile& file) {
+/// skipped. Nothing if `file` is not like that, unless its name shows that it `is_flat`.
+std::vector<Property> parse_flat_options(const TextFile& file, bool is_flat) {
   std::vector<Property> all;
   int number = 0;
   size_t parent = std::string::npos;  // the indentation of a previous line without a value
@@ -29,7 +29,7 @@ std::vector<Property> parse_flat_options(const TextFile& file) {
     if (line.empty()) continue;
     const size_t indentation = whole.find_first_not_of(" \t");
     const size_t colon = line.find(": ");
-    if (indentation > parent || (colon == std::string::npos && !line.ends_with(':'))) return {};
+    if (!is_flat && (indentation > parent || (colon == std::string::npos && !line.ends_with(':')))) return {};
     parent = colon == std::string::npos ? indentation : std::string::npos;
     if (colon != std::string::npos)
       all.push_back({stripped(line.substr(0, colon)), stripped(line.substr(colon + 2)), file.place(number)});
@@ -41,7 +41,8 @@ Result<std::vector<Property>> parse_flink_options(const TextFile& file) {
   std::vector<Property> all;
   for (const TextFile& document : split_documents(file, "---")) {
     const Result<scenarios::Node> root = parse_yaml(document);
-    const std::vector<Property> options = root ? flattened(*root, document) : parse_flat_options(document);
+    const std::vector<Property> options =
+        root ? flattened(*root, document) : parse_flat_options(document, file.base.ends_with("flink-conf.yaml"));
     if (!root && options.empty()) return tl::unexpected(root.error());
     all.insert(all.end(), options.begin(), options.end());
   }
@@ -50,10 +51,16 @@ Result<std::vector<Property>> parse_flink_options(const TextFile& file) {
 
 Result<bool> recognises_flink_options(const TextFile& file) {
   return parse_flink_options(file).map([](const std::vector<Property>& all) {
-    return std::ranges::any_of(all, [](const Property& option) {
-      return Configuration::reads_value_of(option.key) ||
-             is_among(option.key.substr(0, option.key.find('.')), "jobmanager taskmanager execution state");
-    });
+    // Helm values can have sections named `jobmanager` and `taskmanager` too.
+    const auto is_helm_value = [](const Property& option) {
+      return mentions_any(option.key, {"flinkConfiguration", "flinkVersion", "replicaCount", "image.pullPolicy"}) ||
+             is_among(option.key, "image.repository image.tag jobmanager.replicas taskmanager.replicas");
+    };
+    return std::ranges::none_of(all, is_helm_value) && std::ranges::any_of(all, [](const Property& option) {
+             return Configuration::reads_value_of(option.key) ||
+                    is_among(option.key.substr(0, option.key.find('.')),
+                             "jobmanager taskmanager execution state pipeline table");
+           });
   });
 }
 

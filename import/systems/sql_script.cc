@@ -7,9 +7,7 @@
 #include "import/job_draft.h"
 
 namespace wavetank::imports {
-namespace {
 
-/// The statements of a script without comments, each with the line on which it ends. Hints stay.
 std::vector<std::pair<std::string, int>> sql_statements(const TextFile& file) {
   std::vector<std::pair<std::string, int>> statements{{"", 1}};
   const std::string_view text = file.text;
@@ -20,20 +18,19 @@ std::vector<std::pair<std::string, int>> sql_statements(const TextFile& file) {
     line += text[i] == '\n' ? 1 : 0;
     if (closing.empty()) {
       const bool comment = rest.starts_with("/*") && !rest.starts_with("/*+");
-      closing = rest.starts_with("--") ? "\n" : comment ? "*/" : text[i] == '\'' ? "'" : "";
+      closing = rest.starts_with("--") ? "\n" : comment ? "*/" : text[i] == '\'' ? "'" : text[i] == '`' ? "`" : "";
     } else if (rest.starts_with(closing)) {
       i += closing.size() - 1;
       if (std::exchange(closing, "") == "*/") continue;
     }
     if (closing.empty() && text[i] == ';')
       statements.emplace_back("", int{line});
-    else if (closing.empty() || closing == "'")
+    else if (closing.empty() || closing == "'" || closing == "`")
       statement += text[i];
   }
   return statements;
 }
 
-/// The last part of the name that follows the words `first` and `second`; "" if they do not occur.
 std::string table_after(const std::string& statement, std::string_view first, std::string_view second) {
   const std::vector<std::string> words = words_of(replaced(statement, "`", ""), " \t\n(");
   for (size_t i = 0; i + 2 < words.size(); ++i) {
@@ -44,6 +41,8 @@ std::string table_after(const std::string& statement, std::string_view first, st
   }
   return {};
 }
+
+namespace {
 
 /// Each 'KEY' = 'VALUE'.
 void read_table_options(const std::string& statement, const std::string& place, Properties& options) {

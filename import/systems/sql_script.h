@@ -9,6 +9,12 @@
 
 namespace wavetank::imports {
 
+/// The statements of a script without comments, each with the line on which it ends. Hints stay.
+std::vector<std::pair<std::string, int>> sql_statements(const TextFile& file);
+
+/// The last part of the name that follows the words `first` and `second`; "" if they do not occur.
+std::string table_after(const std::string& statement, std::string_view first, std::string_view second);
+
 /// The options that SET and RESET leave when the job is submitted. One on which several jobs differ is unknown.
 Properties session_options(const TextFile& script);
 
