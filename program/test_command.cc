@@ -15,8 +15,8 @@
 #include "io/output_file.h"
 #include "program/application_test.h"
 #include "program/commands.h"
+#include "program/flink_setup.h"
 #include "real/application/without_kafka.h"
-#include "real/flink/installation.h"
 #include "real/run/virtual_time.h"
 #include "real/samples/sample.h"
 #include "scenarios/text/name.h"
@@ -39,6 +39,7 @@ struct TestRequest {
   real::InputSpec input;  ///< what all inputs have in common
   std::string rate;
   real::ApplicationSpec application;
+  std::string flink_file;  ///< a jar or a script
   std::string file;
   bool check = false;
   bool install = false;
@@ -92,13 +93,27 @@ void describe_application(CLI::App& command, TestRequest& own) {
 void describe_flink_job(CLI::App& command, TestRequest& own) {
   real::FlinkSpec& job = own.application.flink;
   for (CLI::Option* option :
-       {add_typed(command, "--flink", job.jar, "JAR", "Run this job on a Flink cluster; its arguments follow --"),
-        add_typed(command, "--flink-config", job.config, "FILE", "Its config.yaml or flink-conf.yaml"),
-        add_typed(command, "--class", job.main_class, "NAME", "Its main class (default: the manifest's)"),
+       {add_typed(command, "--flink", own.flink_file, "FILE",
+                  "Run this jar, SQL script or Python file on a Flink cluster; its arguments follow --"),
+        add_typed(command, "--flink-config", job.config, "FILE",
+                  "Its config.yaml, flink-conf.yaml, FlinkDeployment, manifests or Compose file"),
+        add_typed(command, "--flink-deployment", job.deployment, "NAME", "Select one of several in that file"),
+        add_typed(command, "--class", job.main_class, "NAME",
+                  "Its main class (default: the deployment's or the manifest's)"),
         add_typed(command, "-D,--flink-property", job.properties, "KEY=VALUE", "Override a setting"),
-        add_typed(command, "--flink-library", job.libraries, "PATH", "Add a jar, or a folder of jars"),
+        add_typed(command, "--flink-table-property", job.table_properties, "TABLE:KEY=VALUE",
+                  "Override an option of a SQL script's table or catalog"),
+        add_typed(command, "--flink-library", job.libraries, "PATH", "Add a jar, or a folder of jars, to Flink's lib"),
+        add_typed(command, "--flink-connector", job.connectors, "NAME",
+                  "Use or install kafka, jdbc, avro, avro-confluent or iceberg"),
+        add_typed(command, "--flink-python", job.python, "PATH",
+                  "The Python with PyFlink (default: .venv, venv or python3)"),
+        add_typed(command, "--flink-shared-folder", job.shared_folders, "PATH",
+                  "All of production's machines share this folder"),
+        add_typed(command, "--flink-local-folder", job.local_folders, "PATH",
+                  "Each of them has this folder on its own disk"),
         add_typed(command, "--flink-version", job.version, "VERSION",
-                  "Such as 1.20 (default: $FLINK_HOME, or the latest installed)")})
+                  "Such as 1.18 (default: from the job's files, $FLINK_HOME, or the latest installed)")})
     own.describing.push_back(option->group(kFlinkOptionGroup));
 }
 
@@ -111,7 +126,8 @@ void describe_test(CLI::App& command, TestRequest& own, Request& request, Option
   describe_flink_job(command, own);
   command.add_flag("--check", own.check, "Only check that this machine has all that a test needs");
   command.add_flag("--install-kafka", own.install, "Download Kafka with Maven into the user's cache");
-  add_text(command, "--install-flink", own.install_flink, "VERSION", "Download Flink 1.20 or 2 likewise");
+  add_text(command, "--install-flink", own.install_flink, "VERSION",
+           "Download Flink 1.17 to 1.20 or 2 likewise, with connectors");
   add_settings(command, request);
   add_text(command, "--seed", texts.seed, "N", "The seed of the run or the search (default: 1)");
   add_text(command, "--check-determinism", texts.check_determinism, "SHARE",
@@ -142,6 +158,7 @@ void describe_test(CLI::App& command, TestRequest& own, Request& request, Option
       "  wavetank test --input orders.v1=sample.jsonl -- java -jar payments.jar\n"
       "  wavetank test --input orders=sample.jsonl --records 200 --unique id --workers 2 -- python3 app.py\n"
       "  wavetank test --input orders=sample.jsonl --flink job.jar --flink-config config.yaml\n"
+      "  wavetank test --input orders=sample.jsonl --flink job.sql --flink-config deployment.yaml\n"
       "  wavetank test wavetank-test.yaml --html report.html\n"
       "\n"
       "Exit codes:\n"
@@ -151,14 +168,15 @@ void describe_test(CLI::App& command, TestRequest& own, Request& request, Option
 std::string check_test(const Request& request, const TestRequest& own) {
   if (!own.install_flink.empty()) return request.paths.empty() ? "" : "--install-flink takes only a version";
   if (own.check || own.install)
-    return request.paths.empty() ? "" : "--check and --install-kafka take no scenario or command";
+    return request.paths.empty() || (own.check && !own.flink_file.empty())
+               ? ""
+               : "--check and --install-kafka take no scenario or command";
   for (const CLI::Option* option : own.describing)
-    if (option->count() > 0 && option->get_group() == kFlinkOptionGroup && !own.application.flink.given())
-      return option->get_name() + " needs --flink JAR";
+    if (option->count() > 0 && option->get_group() == kFlinkOptionGroup && own.flink_file.empty())
+      return option->get_name() + " needs --flink FILE";
   if (!own.inputs.empty())
-    return request.paths.empty() && !own.application.flink.given()
-               ? "the application's command is missing; put it after --"
-               : "";
+    return request.paths.empty() && own.flink_file.empty() ? "the application's command is missing; put it after --"
+                                                           : "";
   for (const CLI::Option* option : own.describing)
     if (option->count() > 0) return option->get_name() + " needs --input; a scenario file has a key for it";
   return request.paths.empty() ? "give a scenario file, or --input TOPIC=FILE and the application's command after --"
@@ -170,9 +188,11 @@ real::OutputSpec& output_named(real::ApplicationSpec& spec, const std::string& n
   return known != spec.outputs.end() ? *known : spec.outputs.emplace_back(real::OutputSpec{name});
 }
 
-Result<scenarios::Scenario> described_scenario(const Request& request, const TestRequest& own) {
-  scenarios::Scenario scenario(real::application_kind());
-  real::ApplicationSpec& spec = *real::application_of(scenario) = own.application;
+/// Without its inputs and outputs.
+real::ApplicationSpec described_application(const Request& request, const TestRequest& own) {
+  real::ApplicationSpec spec = own.application;
+  spec.flink.script = own.flink_file;
+  if (spec.flink.is_jar()) std::swap(spec.flink.jar, spec.flink.script);
   if (spec.flink.given())
     std::tie(spec.flink.arguments, spec.flink.taskmanagers, spec.flink.env) =
         std::tie(request.paths, own.workers, spec.workers.env);
@@ -180,6 +200,12 @@ Result<scenarios::Scenario> described_scenario(const Request& request, const Tes
     spec.workers.command = request.paths;
   spec.workers.count = std::max(own.workers, 1U);
   spec.directory = ".";
+  return spec;
+}
+
+Result<scenarios::Scenario> described_scenario(const Request& request, const TestRequest& own) {
+  scenarios::Scenario scenario(real::application_kind());
+  real::ApplicationSpec& spec = *real::application_of(scenario) = described_application(request, own);
   const auto split = [](const std::string& text, char at) {
     const size_t place = std::min(text.find(at), text.size());
     return std::pair(text.substr(0, place), text.substr(std::min(place + 1, text.size())));
@@ -260,26 +286,27 @@ int test_command_line(const Request& request, const TestRequest& own) {
 
 int run_test(Request request, const TestRequest& own) {
   request.real.testing = true;
-  request.real.deterministic |= own.application.flink.given() && request.check_determinism > Probability::never();
-  for (const std::string_view name : {"Kafka", "Flink"}) {
-    if (name == "Kafka" ? !own.install : own.install_flink.empty()) continue;
-    fmt::print(stderr, "Downloading {} with Maven.\n", name);
-    const Result<std::string> home = name == "Kafka" ? real::install_kafka() : real::install_flink(own.install_flink);
+  request.real.deterministic |= !own.flink_file.empty() && request.check_determinism > Probability::never();
+  if (own.install) {
+    fmt::print(stderr, "Downloading Kafka with Maven.\n");
+    const Result<std::string> home = real::install_kafka();
     if (!home) return real_failure(home.error());
-    say(escape::terminal(fmt::format("{} is in {}", name, *home)) + "\n");
+    say(escape::terminal("Kafka is in " + *home) + "\n");
+  }
+  real::ApplicationSpec job = described_application(request, own);
+  if (!own.install_flink.empty()) {
+    if (const int code = install_flink_for(own.install_flink, job); code != kHeld) return code;
+    if (job.flink.version.empty()) job.flink.version = own.install_flink;
   }
   if (!own.check && (own.install || !own.install_flink.empty())) return kHeld;
   if (!own.check) return own.inputs.empty() ? run_on_real_processes(request) : test_command_line(request, own);
+  // The job's files come first, because they can be checked on any machine.
+  if (job.flink.given() && check_flink_for(job) != kHeld) return kUsageError;
   const std::optional<real::KafkaInstallation> kafka = check_machine(request.real, /*with_kafka=*/true);
   if (!kafka) return kUsageError;
   say(escape::terminal(fmt::format("This machine can run tests, with Kafka {} and {}.", kafka->version, kafka->java)) +
       "\n");
-  const Result<real::FlinkInstallation> flink = real::find_flink(own.install_flink + own.application.flink.version);
-  if (!flink && own.application.flink.given()) return real_failure(flink.error());
-  say(escape::terminal(flink ? fmt::format("Flink jobs run on Flink {} in {}.", flink->version, flink->home)
-                             : fmt::format("It cannot test a Flink job yet: {} ({}).", flink.error().message,
-                                           flink.error().hint.substr(0, flink.error().hint.find('\n')))) +
-      "\n");
+  if (!job.flink.given()) check_flink_for(job);
   const Result<void> exact = real::check_virtual_time();
   say(exact ? "It also supports --deterministic.\n"
             : escape::terminal("It does not support --deterministic: " + exact.error().message) + ".\n");

@@ -13,6 +13,7 @@
 #include "real/application/without_kafka.h"
 #include "real/flink/analysis/events.h"
 #include "real/flink/cluster.h"
+#include "real/flink/job.h"
 #include "real/record/steps.h"
 #include "real/samples/sample.h"
 #include "real/samples/schemas.h"
@@ -122,7 +123,8 @@ class ApplicationSystem final : public System, public scenarios::SyntaxExtension
     bool has_command = scenarios::child_node(scenarios::child_node(&own, "workers"), "command") != nullptr;
     if (const Node* const programs = own.find("programs"))
       for (const Node::Entry& program : programs->entries) has_command |= program.value.find("command") != nullptr;
-    has_command |= scenarios::child_node(scenarios::child_node(&own, "flink"), "jar") != nullptr;
+    for (const char* key : {"jar", "script"})
+      has_command |= scenarios::child_node(scenarios::child_node(&own, "flink"), key) != nullptr;
     if (has_command && own.find("directory") == nullptr)
       own.entries.push_back({"directory", own.line, own.column, {.kind = Node::Kind::kScalar, .text = "."}});
     rebase(scenarios::child_node(&own, "directory"));
@@ -220,7 +222,7 @@ class ApplicationSystem final : public System, public scenarios::SyntaxExtension
 
   std::vector<std::string> input_files() const override {
     std::vector<std::string> files;
-    if (spec.flink.given()) files = flink_job_jars(spec.flink, spec.directory);
+    if (spec.flink.given()) files = flink_job_files(spec.flink, spec.directory);
     if (!spec.flink.config.empty()) files.push_back(std::filesystem::path(spec.directory) / spec.flink.config);
     for (const InputSpec& input : spec.inputs) files.push_back(input.file);
     for_each_schema(spec, [&](const std::string& /*topic*/, const std::string& path) { files.push_back(path); });

@@ -13,6 +13,7 @@
 #include "real/run/problems.h"
 #include "real/run/virtual_date.h"
 #include "real/samples/request_input.h"
+#include "real/spec/flink_files.h"
 #include "scenarios/text/name.h"
 #include "verify/sources/database.h"
 
@@ -39,6 +40,8 @@ class SpecReview {
 
   std::vector<SpecMistake> run() {
     if (spec_.flink.given()) check_flink();
+    if (!spec_.flink.given() && !spec_.flink.config.empty())
+      add({"flink"}, "the Flink job is missing", "name its `jar`, or its SQL or Python `script`");
     if (spec_.programs.empty() && !spec_.flink.given()) check_program({"workers"}, spec_.workers);
     if (!spec_.programs.empty() && !spec_.workers.command.empty())
       add({"workers"}, "a scenario has either `workers` or `programs`", "move this command into `programs`");
@@ -138,6 +141,7 @@ class SpecReview {
     check_count({"flink", "taskmanagers"}, spec_.flink.facts.taskmanagers);
     check_pairs({"flink", "properties"}, spec_.flink.properties);
     check_pairs({"flink", "env"}, spec_.flink.env);
+    for (const SpecMistake& mistake : flink_key_mistakes(spec_.flink)) add(mistake.path, mistake.message, mistake.hint);
     roles_ = {"store", "zookeeper", "jobmanager", "taskmanagers"};
   }
 

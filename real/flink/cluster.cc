@@ -6,17 +6,25 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <set>
 #include <sstream>
 
 #include "env/text.h"
 #include "io/output_file.h"
+#include "io/programs.h"
+#include "real/flink/analysis/account.h"
 #include "real/flink/analysis/events.h"
 #include "real/flink/analysis/tracker.h"
 #include "real/flink/connectors.h"
-#include "real/flink/installation.h"
+#include "real/flink/job.h"
+#include "real/flink/libraries.h"
+#include "real/flink/plan.h"
+#include "real/flink/python.h"
 #include "real/flink/settings.h"
+#include "real/flink/sql_job.h"
 #include "real/host/process.h"
 #include "real/run/site.h"
+#include "real/spec/flink_files.h"
 #include "wavetank/codec.h"
 
 namespace wavetank::real {
@@ -48,6 +56,15 @@ FlinkFacts with_rescale_slots(FlinkFacts facts, const faults::FaultPlan& plan) {
   return facts;
 }
 
+/// The job's modules are beside its file, also for the TaskManagers, which run its Python functions.
+std::vector<std::string> python_variables(const FlinkSpec& spec, const std::string& directory) {
+  if (!spec.is_python()) return {};
+  std::string path = std::filesystem::path(flink_job_files(spec, directory).front()).parent_path();
+  if (const std::string inherited = io::environment_variable("PYTHONPATH"); !inherited.empty()) path += ":" + inherited;
+  return {"PYTHONPATH=" + path, "PYTHONDONTWRITEBYTECODE=1",
+          "PYFLINK_CLIENT_EXECUTABLE=" + find_pyflink(spec, directory).value_or(PyFlink()).executable};
+}
+
 EventReader flink_event_reader(bool job_manager) {
   return [log = FlinkLog(), job_manager](std::string_view line, std::vector<ProcessEvent>& events) mutable {
     return log.read(line, job_manager, events);
@@ -58,15 +75,8 @@ class FlinkControl final : public Output, private BuiltInServer {
  public:
   FlinkControl(Site& site, const FlinkSpec& spec, const faults::FaultPlan& plan)
       : site_(site), facts_(with_rescale_slots(spec.facts, plan)) {
-    const FlinkClusterSettings settings = flink_cluster_settings(spec, facts_);
-    header().replaced_settings = settings.replaced;
-    header().flink_facts =
-        flink_connectors_in(flink_job_jars(spec, site.setup.role_of(coordinator_)->command.directory));
-    std::string text;
-    for (const auto& [key, value] : settings.values)
-      text += fmt::format("{}={}{}", key, expand_variables(value, site.variables()), '\0');
     std::filesystem::create_directory(folder_);
-    write("settings", text);
+    write_job_files(spec, site.setup.role_of(coordinator_)->command.directory);
     site.cluster.set_server(store_, this);
     site.cluster.on_message = [this](const Message& message) {
       rescales_.push_back(wavetank::decode<uint32_t>(message.head).value());
@@ -99,7 +109,10 @@ class FlinkControl final : public Output, private BuiltInServer {
            (flink_progress(site_.activity()).pending.empty() ? 0_s : facts_.checkpoint_timeout);
   }
 
-  std::vector<Stream> read_back() override { return {}; }
+  std::vector<Stream> read_back() override {
+    note_object_stores();
+    return {};
+  }
 
  private:
   void set_stopped(bool /*stopped*/) override {}
@@ -107,6 +120,46 @@ class FlinkControl final : public Output, private BuiltInServer {
 
   void write(const std::string& name, const std::string& text) const {
     if (const Result<void> written = io::write_file(folder_ / name, text); !written) abandon(written.error().message);
+  }
+
+  /// What the launcher reads. Each item of a file ends in a zero byte.
+  void write_job_files(const FlinkSpec& spec, const std::string& directory) {
+    FlinkClusterSettings settings = flink_cluster_settings(spec, facts_, header().flink_version);
+    if (spec.is_python())
+      settings.values["python.executable"] = find_pyflink(spec, directory).value_or(PyFlink()).executable;
+    std::string text;
+    for (const auto& [key, value] : settings.values)
+      text += fmt::format("{}={}{}", key, expand_variables(value, site_.variables()), '\0');
+    write("settings", std::exchange(text, ""));
+    for (const SqlJob::Statement& statement : sql_job_of(spec).statements)
+      text += fmt::format("{0}{2}{1}{2}", statement.place, expand_variables(statement.text, site_.variables()), '\0');
+    write("script", std::exchange(text, ""));
+    imports::Mounts folders = spec.files->folders;
+    if (flink_local_path(spec, "/").empty()) folders = {{"/", {imports::FolderKind::kShared}}};
+    folders[imports::mount_path(site_.shared_folder())] = {imports::FolderKind::kShared};
+    for (const auto& [path, mount] : folders)
+      text += fmt::format("{0}{2}{1}{2}", path, flink_folder_root(mount.kind), '\0');
+    write("folders", text);
+
+    std::vector<std::string>& changes = header().replaced_settings = settings.replaced;
+    std::ranges::move(replaced_flink_fields(spec), std::back_inserter(changes));
+    for (const std::string& field : ignored_flink_fields(spec)) changes.push_back(field + " (ignored)");
+    if (lower_case(spec.setting(kRestartsFailedJob)) == "true")
+      std::ranges::replace(changes, std::string(kRestartsFailedJob), fmt::format("{} (now false)", kRestartsFailedJob));
+    std::vector<std::string> jars = find_flink_for(spec, directory).value_or(FlinkRuntimeFiles()).libraries;
+    jars.insert(jars.begin(), flink_job_files(spec, directory).front());
+    header().flink_facts = flink_connectors_in(jars);
+  }
+
+  /// The launcher leaves a file for each object store that the job has used.
+  void note_object_stores() {
+    std::set<std::string> schemes;
+    for (const auto& entry : std::filesystem::directory_iterator(folder_))
+      if (const std::string name = entry.path().filename(); name.starts_with("scheme-")) schemes.insert(name.substr(7));
+    for (const std::string& scheme : schemes)
+      if (const std::string note = scheme + ":// (now below WAVETANK_SHARED/remote)";
+          std::ranges::count(header().replaced_settings, note) == 0)
+        header().replaced_settings.push_back(note);
   }
 
   void check_job() {
@@ -127,13 +180,17 @@ class FlinkControl final : public Output, private BuiltInServer {
     uint32_t slots = 0;
     if (!(job >> interval_ms >> pause_ms >> timeout_ms >> delay_ms >> slots))
       abandon("the job does not run on the cluster", "create its environment with getExecutionEnvironment()");
-    for (std::string key; job >> key;) header().replaced_settings.push_back(key + " (in the job's code)");
+    for (std::string change; job >> change;)
+      header().replaced_settings.push_back(replaced(change, "=", " (in the job's code; now ") + ")");
     facts_.checkpoint_timeout = 1_ms * std::min<int64_t>(timeout_ms, INT32_MAX);
     facts_.restart_delay = std::max(facts_.restart_delay, 1_ms * std::min<int64_t>(delay_ms, INT32_MAX));
     std::string wanted;
     if (1_ms * (interval_ms == 0 ? 0 : std::max(interval_ms, pause_ms)) != facts_.checkpoint_interval)
       wanted = fmt::format(" execution.checkpointing.interval={}ms execution.checkpointing.min-pause={}ms", interval_ms,
                            pause_ms);
+    // The search has a fault for local folders only if the settings show one.
+    if (const std::string local = contents_of(folder_ / "local-folder"); !local.empty() && !facts_.local_folders)
+      wanted += " state.checkpoints.dir=file://" + local;
     if (slots > facts_.slots * facts_.taskmanagers) wanted += fmt::format(" taskmanager.numberOfTaskSlots={}", slots);
     if (!wanted.empty()) abandon(std::string(kCodeOverrides) + wanted);
   }
@@ -161,18 +218,6 @@ void add_flink_nodes(const FlinkFacts& facts, Roster& roster) {
   roster.groups["taskmanagers"] = roster.nodes_of("worker");
 }
 
-std::vector<std::string> flink_job_jars(const FlinkSpec& spec, const std::string& directory) {
-  const std::filesystem::path folder = std::filesystem::absolute(directory);
-  std::vector<std::string> all{(folder / spec.jar).lexically_normal()};
-  for (const std::string& library : spec.libraries) {
-    const std::string path = (folder / library).lexically_normal();
-    const std::vector<std::string> jars = jars_in(path);
-    all.insert(all.end(), jars.begin(), jars.end());
-    if (jars.empty()) all.push_back(path);
-  }
-  return all;
-}
-
 void add_flink_roles(const FlinkSpec& spec, const std::string& directory, Setup& setup) {
   const FlinkFacts& facts = spec.facts;
   setup.engine_faults = {"rescale"};
@@ -180,14 +225,20 @@ void add_flink_roles(const FlinkSpec& spec, const std::string& directory, Setup&
   // Otherwise, a completed checkpoint shows that Flink knows of every failure.
   if (facts.checkpoint_interval == 0_s) setup.failure_timeout += facts.heartbeat_timeout;
 
-  const FlinkInstallation flink = find_flink(spec.version).value_or(FlinkInstallation());
-  const auto command = [&](const char* process) {
-    return Command{flink_command(flink, process, flink_java_options(spec, process)), spec.env, directory};
+  const FlinkRuntimeFiles files = find_flink_for(spec, directory).value_or(FlinkRuntimeFiles());
+  const auto command = [&](const std::string& process) {
+    // ZooKeeper is no part of the job.
+    const std::vector<std::string> libraries = process == "zookeeper" ? std::vector<std::string>() : files.libraries;
+    Command own{flink_command(files.flink, process, flink_java_options(spec, process), libraries),
+                python_variables(spec, directory), directory};
+    std::ranges::move(flink_variables(spec, process), std::back_inserter(own.env));
+    return own;
   };
   Command manager = command("jobmanager");
-  manager.arguments.push_back(fmt::to_string(fmt::join(flink_job_jars(spec, directory), ":")));
-  manager.arguments.push_back(spec.main_class);
-  manager.arguments.insert(manager.arguments.end(), spec.arguments.begin(), spec.arguments.end());
+  const std::string job = flink_job_files(spec, directory).front();
+  manager.arguments.insert(manager.arguments.end(), {spec.is_jar() ? job : "", flink_main_class(spec)});
+  if (spec.is_python()) manager.arguments.insert(manager.arguments.end(), {"-py", job});
+  std::ranges::move(flink_job_arguments(spec), std::back_inserter(manager.arguments));
   setup.roles.push_back({"store"});
   if (facts.high_availability)
     setup.roles.push_back(
@@ -201,7 +252,15 @@ void add_flink_roles(const FlinkSpec& spec, const std::string& directory, Setup&
                          .command = command("taskmanager"),
                          .ready = "Successful registration at resource manager",
                          .event_reader = flink_event_reader(false)});
-  setup.move_engine = [manager](const MoveFolder& move) { return move_flink(manager, move); };
+  setup.move_engine = [manager, connectors = flink_connectors_folder(files.flink.version)](const MoveFolder& move) {
+    std::vector<std::string> variables = move_flink(manager, move);
+    const auto is_connector = [&](const std::filesystem::path& jar) {
+      return jar.string().starts_with(connectors.string());
+    };
+    if (std::ranges::any_of(jars_of(manager), is_connector))
+      variables.push_back("WAVETANK_FLINK_CONNECTORS=" + move("connectors", connectors));
+    return variables;
+  };
 }
 
 std::vector<std::string> move_flink(const Command& manager, const MoveFolder& move) {

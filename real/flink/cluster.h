@@ -17,9 +17,6 @@ void add_flink_roles(const FlinkSpec& spec, const std::string& directory, Setup&
 /// Returns the variables with which flink_command() finds the first two again.
 std::vector<std::string> move_flink(const Command& manager, const MoveFolder& move);
 
-/// The job's jar and its libraries, with absolute paths.
-std::vector<std::string> flink_job_jars(const FlinkSpec& spec, const std::string& directory);
-
 /// Configures the cluster of `site`, and carries out a `rescale` and the storage's faults. It holds no results.
 std::unique_ptr<Output> flink_control(Site& site, const FlinkSpec& spec, const faults::FaultPlan& plan);
 

@@ -12,4 +12,7 @@ namespace wavetank::real {
 /// neither does a shaded one without a pom.xml.
 std::vector<scenarios::ClientFact> flink_connectors_in(const std::vector<std::string>& jars);
 
+/// The minor version of Flink for which `jar` was built, from its pom.xml or its connectors; "" if it does not show.
+std::string flink_version_of_build(const std::string& jar);
+
 }  // namespace wavetank::real

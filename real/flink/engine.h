@@ -10,4 +10,7 @@ namespace wavetank::real {
 /// `spec` must have a Flink job. It and `plan` must outlive the result.
 std::unique_ptr<Engine> flink_engine(const ApplicationSpec& spec, const faults::FaultPlan& plan);
 
+/// All that is wrong with the job's keys and files, for a caller without a scenario.
+std::vector<scenarios::Problem> flink_job_problems(const ApplicationSpec& spec);
+
 }  // namespace wavetank::real

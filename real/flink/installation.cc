@@ -11,34 +11,34 @@
 #include <algorithm>
 #include <cstdlib>
 #include <filesystem>
-#include <set>
 
 #include "env/escape.h"
+#include "env/text.h"
 #include "io/descriptor.h"
 #include "io/output_file.h"
 #include "io/programs.h"
+#include "real/flink/releases.h"
 #include "real/run/virtual_time.h"
 #include "wavetank/hash.h"
 
 namespace wavetank::real {
 namespace {
 
-/// What a distribution has in lib/.
+/// What a distribution has in lib/, besides the changelog backend.
 constexpr const char* kFlinkModules[] = {"cep",
                                          "clients",
                                          "connector-base",
                                          "connector-files",
                                          "csv",
-                                         "dstl-dfs",
                                          "json",
-                                         "statebackend-changelog",
                                          "statebackend-rocksdb",
                                          "streaming-java",
                                          "table-api-java-bridge",
                                          "table-planner-loader",
                                          "table-runtime"};
 
-/// Pekko's timers would otherwise wake up every 10 ms, which is most of an idle cluster's work.
+/// The timers of Pekko, or of Akka in Flink 1.17, would otherwise wake up every 10 ms, which is most of an idle
+/// cluster's work.
 constexpr const char* kFlinkJavaOptions[] = {"-Xmx2g",
                                              "-Xmn64m",
                                              "-Xms192m",
@@ -51,6 +51,7 @@ constexpr const char* kFlinkJavaOptions[] = {"-Xmx2g",
                                              "-XX:-PrintWarnings",
                                              "-Xlog:disable",
                                              "-Dlog4j2.disableJmx=true",
+                                             "-Dakka.scheduler.tick-duration=100ms",
                                              "-Dpekko.scheduler.tick-duration=100ms"};
 
 /// Flink and its serializers use reflection on these.
@@ -70,18 +71,10 @@ constexpr const char* kPackagesOpenToFlink[] = {"java.io",
 
 constexpr const char* kCompileLauncher =
     R"(cd {0} && mkdir -p classes/META-INF/services && cp log4j2.properties classes &&
-echo 'wavetank.Store$Factory' >classes/META-INF/services/org.apache.flink.core.fs.FileSystemFactory &&
+cp file-systems.txt classes/META-INF/services/org.apache.flink.core.fs.FileSystemFactory &&
 echo wavetank.LateRecords >classes/META-INF/services/org.apache.flink.metrics.reporter.MetricReporterFactory &&
 {1}/javac -J-XX:TieredStopAtLevel=1 -proc:none -nowarn -cp {2} -d classes *.java >javac.log 2>&1 &&
 {1}/jar c0f partial.jar -C classes . && mv partial.jar launcher.jar)";
-
-bool is_flink_version(const std::string& version, const std::string& wanted) {
-  return wanted.empty() || (version + ".").starts_with(wanted + ".");
-}
-
-bool is_supported_flink(const std::string& version) {
-  return is_flink_version(version, "1.20") || is_flink_version(version, "2");
-}
 
 std::filesystem::path java_tools(const std::string& java) {
   std::error_code ignored;
@@ -111,6 +104,52 @@ FlinkInstallation flink_in(const std::filesystem::path& home, const std::string&
   return flink;
 }
 
+tl::unexpected<Error> missing_flink(const std::string& version) {
+  return missing_piece(fmt::format("Flink {}{}is not installed", version, version.empty() ? "" : " "),
+                       fmt::format("wavetank test --install-flink {}\nor unpack it, and name its folder in FLINK_HOME",
+                                   version.empty()  ? "2"
+                                   : version == "1" ? "1.20"
+                                                    : version));
+}
+
+/// FLINK_HOME first, and then those in the cache from the latest on. `wanted` is only for the advice.
+Result<std::vector<FlinkInstallation>> installed_flinks(const std::string& wanted) {
+  const Result<std::string> java = find_java();
+  if (!java) return tl::unexpected(java.error());
+  if (io::find_program("javac", java_tools(*java)).empty())
+    return missing_piece(fmt::format("a Flink job needs a JDK, and {} has no `javac`", *java),
+                         "sudo apt-get install default-jdk-headless");
+  std::vector<FlinkInstallation> all;
+  std::error_code ignored;
+  for (const auto& entry : std::filesystem::directory_iterator(cache_folder(), ignored))
+    if (entry.path().filename().string().starts_with("flink-")) all.push_back(flink_in(entry.path(), *java));
+  std::erase_if(all, [](const FlinkInstallation& each) { return each.version.empty(); });
+  std::ranges::sort(all, {}, &FlinkInstallation::home);
+  std::ranges::stable_sort(
+      all, [](const auto& one, const auto& other) { return is_older_flink(other.version, one.version); });
+  if (const std::string home = io::environment_variable("FLINK_HOME"); !home.empty()) {
+    all.insert(all.begin(), flink_in(home, *java));
+    if (all.front().version.empty())
+      return missing_piece(fmt::format("FLINK_HOME: {} has no lib/flink-dist*.jar", home),
+                           missing_flink(wanted).value().hint);
+  }
+  return all;
+}
+
+Result<FlinkInstallation> usable_flink(const FlinkInstallation& flink) {
+  const FlinkRelease* const release = flink_release(flink.version);
+  if (release == nullptr)
+    return missing_piece(fmt::format("{} has Flink {}, which is not supported", flink.home, flink.version),
+                         "a test runs Flink 1.17 to 1.20, or 2; wavetank test --install-flink VERSION downloads one");
+  const std::string jdk = contents_of(java_tools(flink.java).parent_path() / "release");
+  const int java = std::atoi(between(jdk, "JAVA_VERSION=\"", "\"").value_or("").c_str());
+  if (release->newest_jdk != 0 && java > release->newest_jdk)
+    return missing_piece(fmt::format("Flink {} needs a {}, and {} is of JDK {}", flink.version,
+                                     flink_jdk_text(flink.version), flink.java, java),
+                         "sudo apt-get install openjdk-17-jdk-headless; then set JAVA_HOME to its folder");
+  return flink;
+}
+
 Result<void> compile_flink_launcher(const FlinkInstallation& flink) {
   for (const auto& [name, text] : flink_launcher_files())
     if (Result<void> written = io::write_file(flink.prepared + "/" + name, text); !written) return written;
@@ -125,7 +164,7 @@ Result<void> compile_flink_launcher(const FlinkInstallation& flink) {
 /// Java maps the classes that a small job has needed, in place of loading them. Flink also starts without them.
 void archive_flink_classes(const FlinkInstallation& flink, const RealOptions& options) {
   std::vector<std::string> words =
-      flink_command(flink, "rehearsal", {"-XX:ArchiveClassesAtExit=partial.jsa", "-Djava.io.tmpdir=/dev/shm"});
+      flink_command(flink, "rehearsal", {"-XX:ArchiveClassesAtExit=partial.jsa", "-Djava.io.tmpdir=/dev/shm"}, {});
   for (std::string& word : words) word = escape::shell(word);
   const std::string command =
       fmt::format("cd {} && env -i WAVETANK_SHARED=/dev/shm {} >rehearsal.log 2>&1 && mv partial.jsa classes.jsa",
@@ -144,48 +183,47 @@ void archive_flink_classes(const FlinkInstallation& flink, const RealOptions& op
 }  // namespace
 
 Result<FlinkInstallation> find_flink(const std::string& version) {
-  const Result<std::string> java = find_java();
-  if (!java) return tl::unexpected(java.error());
-  if (io::find_program("javac", java_tools(*java)).empty())
-    return missing_piece(fmt::format("a Flink job needs a JDK, and {} has no `javac`", *java),
-                         "sudo apt-get install default-jdk-headless");
-  const std::string hint =
-      fmt::format("wavetank test --install-flink {}\nor unpack Flink 1.20 or 2, and name its folder in FLINK_HOME",
-                  is_supported_flink(version) ? version : "2");
-  if (const char* const home = std::getenv("FLINK_HOME"); home != nullptr && *home != '\0') {
-    FlinkInstallation flink = flink_in(home, *java);
-    if (flink.version.empty())
-      return missing_piece(fmt::format("FLINK_HOME: {} has no lib/flink-dist*.jar", home), hint);
-    if (is_flink_version(flink.version, version)) {
-      if (is_supported_flink(flink.version)) return flink;
-      return missing_piece(fmt::format("FLINK_HOME has Flink {}, which is not supported", flink.version), hint);
-    }
-  }
-  std::set<std::filesystem::path, std::greater<>> homes;
-  std::error_code ignored;
-  for (const auto& entry : std::filesystem::directory_iterator(cache_folder(), ignored))
-    if (entry.path().filename().string().starts_with("flink-")) homes.insert(entry.path());
-  for (const std::filesystem::path& home : homes)
-    if (FlinkInstallation flink = flink_in(home, *java);
-        !flink.version.empty() && is_flink_version(flink.version, version))
-      return flink;
-  return missing_piece(fmt::format("Flink {}{}is not installed", version, version.empty() ? "" : " "), hint);
+  if (!is_among(version + ".", ". 1.") && flink_release(version) == nullptr)
+    return missing_piece(fmt::format("Flink {} is not supported", escape::excerpt(version)),
+                         "a test runs Flink 1.17 to 1.20, or 2; select one with --flink-version or flink.version");
+  return installed_flinks(version).and_then([&](const std::vector<FlinkInstallation>& all) {
+    for (const FlinkInstallation& flink : all)
+      if (is_flink_version(flink.version, version)) return usable_flink(flink);
+    return Result<FlinkInstallation>(missing_flink(version));
+  });
+}
+
+Result<FlinkInstallation> find_flink_since(const std::string& version) {
+  const std::string oldest = flink_release(version) != nullptr ? version : "1.17";
+  return installed_flinks(oldest).and_then([&](const std::vector<FlinkInstallation>& all) {
+    if (!io::environment_variable("FLINK_HOME").empty()) return usable_flink(all.front());
+    const FlinkInstallation* nearest = nullptr;
+    for (const FlinkInstallation& flink : all)
+      if (flink.version.front() == oldest.front() && !is_older_flink(flink.version, oldest) &&
+          (nearest == nullptr || flink_minor(flink.version) != flink_minor(nearest->version)))
+        nearest = &flink;
+    return nearest != nullptr ? usable_flink(*nearest) : Result<FlinkInstallation>(missing_flink(oldest));
+  });
 }
 
 Result<std::string> install_flink(const std::string& version) {
-  std::string release = version == "1.20"                    ? "1.20.3"
-                        : version == "2" || version == "2.1" ? "2.1.1"
-                        : version == "2.0"                   ? "2.0.2"
-                                                             : version;
-  while (std::ranges::count(release, '.') < 2) release += ".0";
-  if (!is_supported_flink(release) || release.find_first_not_of("0123456789.") != std::string::npos)
-    return missing_piece(fmt::format("cannot install Flink '{}'", version), "name 1.20, 2, or a release such as 2.1.1");
+  const std::string release = flink_release_to_install(version);
+  if (release.empty())
+    return missing_piece(fmt::format("cannot install Flink '{}'", version),
+                         "name 1.17, 1.18, 1.19, 1.20, 2, or a release such as 2.1.1");
   std::vector<MavenPackage> packages;
   for (const char* name : kFlinkModules)
     packages.push_back({"org.apache.flink", fmt::format("flink-{}", name), release});
   for (const char* name : {"log4j-core", "log4j-slf4j-impl", "log4j-1.2-api"})
     packages.push_back({"org.apache.logging.log4j", name, "2.24.3"});
-  return install_with_maven("Flink", packages, cache_folder() / ("flink-" + release) / "lib");
+  std::vector<MavenPackage> with_changelog = packages;
+  for (const char* name : {"flink-dstl-dfs", "flink-statebackend-changelog"})
+    with_changelog.push_back({"org.apache.flink", name, release});
+  const std::filesystem::path folder = cache_folder() / ("flink-" + release) / "lib";
+  Result<std::string> home = install_with_maven("Flink", with_changelog, folder);
+  if (home || io::find_program("mvn").empty()) return home;
+  fmt::print(stderr, "Trying again without Flink's changelog backend, which few jobs use and some mirrors lack.\n");
+  return install_with_maven("Flink", packages, folder);
 }
 
 Result<void> prepare_flink(const FlinkInstallation& flink, const RealOptions& options) {
@@ -204,7 +242,8 @@ Result<void> prepare_flink(const FlinkInstallation& flink, const RealOptions& op
 }
 
 std::vector<std::string> flink_command(const FlinkInstallation& flink, const std::string& process,
-                                       const std::vector<std::string>& options) {
+                                       const std::vector<std::string>& options,
+                                       const std::vector<std::string>& libraries) {
   std::vector<std::string> words{flink.java};
   words.insert(words.end(), std::begin(kFlinkJavaOptions), std::end(kFlinkJavaOptions));
   for (const char* name : kPackagesOpenToFlink)
@@ -214,7 +253,9 @@ std::vector<std::string> flink_command(const FlinkInstallation& flink, const std
   words.insert(words.end(), options.begin(), options.end());
   std::string launcher = io::environment_variable("WAVETANK_FLINK_LAUNCHER");  // set by MinimalEnvironment
   if (launcher.empty()) launcher = flink.prepared + "/launcher.jar";
-  words.insert(words.end(), {"-cp", fmt::format("{}:{}", launcher, flink.class_path), "wavetank.Launcher", process});
+  std::string class_path = fmt::format("{}:{}", launcher, flink.class_path);
+  for (const std::string& library : libraries) class_path.append(":").append(library);
+  words.insert(words.end(), {"-cp", class_path, "wavetank.Launcher", process});
   return words;
 }
 

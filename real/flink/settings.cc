@@ -6,6 +6,10 @@
 #include <algorithm>
 #include <sstream>
 
+#include "real/flink/job.h"
+#include "real/flink/releases.h"
+#include "real/spec/flink_files.h"
+
 namespace wavetank::real {
 namespace {
 
@@ -26,18 +30,20 @@ constexpr std::string_view kDroppedFlinkSettings[] = {
     // The deployment.
     "$internal.", "execution.attached", "execution.savepoint.path", "execution.state-recovery.path",
     "execution.submit-failed-job", "execution.target", "pipeline.classpaths", "pipeline.jars",
-    "pipeline.jobvertex-parallelism-overrides"};
+    "pipeline.jobvertex-parallelism-overrides",
+    // The platform, and the image's Python.
+    "job.autoscaler.", "kubernetes.", "python.archives", "python.client.executable", "python.executable",
+    "python.pythonpath", "python.requirements", "yarn."};
 
-constexpr std::pair<const char*, const char*> kRedirectedFlinkSettings[] = {
-    {"execution.checkpointing.dir", "store:/checkpoints"},
-    {"state.checkpoints.dir", "store:/checkpoints"},
-    {"state.backend.fs.checkpointdir", "store:/checkpoints"},
-    {"execution.checkpointing.savepoint-dir", "store:/savepoints"},
-    {"state.savepoints.dir", "store:/savepoints"},
-    {"state.changelog.dstl.dfs.base-path", "store:/changelog"},
-    {"dstl.dfs.base-path", "store:/changelog"},
-    {"state.backend.forst.primary-dir", "store:/forst"},
-    {"taskmanager.resource-id", "${WAVETANK_NODE}"}};
+/// A folder stays as local as it is in production. One of an unknown kind has been refused, unless nothing uses it.
+void redirect_flink_folders(const FlinkSpec& spec, FlinkSettings& values) {
+  for (const FlinkFolderSetting& setting : kFlinkFolderSettings) {
+    if (!values.contains(setting.key)) continue;
+    const std::string root = flink_folder_root(flink_folder_kind(spec, values[setting.key]));
+    values[setting.key] = root + setting.name;
+    if (root.empty()) values.erase(setting.key);
+  }
+}
 
 FlinkSettings own_flink_settings(const FlinkFacts& facts) {
   const uint64_t tasks = std::min(facts.slots * facts.taskmanagers, 32U);
@@ -63,21 +69,23 @@ void use_own_zookeeper(const FlinkSpec& spec, FlinkSettings& values) {
     values["high-availability.type"] = "zookeeper";
   }
   values["high-availability.zookeeper.quorum"] = "zookeeper:2181";
-  values["high-availability.storageDir"] = "store:/high-availability";
-  values.erase("high-availability.zookeeper.storageDir");
+  if (const auto earlier = values.extract("high-availability.zookeeper.storageDir"))
+    values.try_emplace("high-availability.storageDir", earlier.mapped());
 }
 
 }  // namespace
 
-FlinkClusterSettings flink_cluster_settings(const FlinkSpec& spec, const FlinkFacts& facts) {
+FlinkClusterSettings flink_cluster_settings(const FlinkSpec& spec, const FlinkFacts& facts,
+                                            const std::string& version) {
   FlinkClusterSettings cluster{spec.settings};
   FlinkSettings& values = cluster.values;
-  std::erase_if(values, [](const auto& entry) {
+  std::erase_if(values, [&](const auto& entry) {
+    if (entry.first.starts_with("containerized.")) return !is_applied_flink_variable(spec, entry.first);
     return std::ranges::any_of(kDroppedFlinkSettings, [&](auto prefix) { return entry.first.starts_with(prefix); });
   });
   if (facts.checkpoint_interval == 0_s) values.erase("execution.checkpointing.interval");
-  for (const auto& [key, value] : kRedirectedFlinkSettings)
-    if (values.contains(key)) values[key] = value;
+  redirect_flink_folders(spec, values);
+  if (values.contains("taskmanager.resource-id")) values["taskmanager.resource-id"] = "${WAVETANK_NODE}";
   for (const auto& [key, value] : own_flink_settings(facts)) values[key] = value;
   if (facts.high_availability) use_own_zookeeper(spec, values);
   FlinkSettings given = spec.settings;
@@ -86,13 +94,13 @@ FlinkClusterSettings flink_cluster_settings(const FlinkSpec& spec, const FlinkFa
     values[key] = value;
   };
   // A sample's state would otherwise fit into the acknowledgements, and never reach the storage.
-  replace_default("execution.checkpointing.data-inline-threshold", "0b");
+  const bool has_earlier_keys = !version.empty() && is_older_flink(version, "1.20");
+  replace_default(
+      has_earlier_keys ? "state.storage.fs.memory-threshold" : "execution.checkpointing.data-inline-threshold", "0b");
+  if (facts.high_availability && !values.contains("high-availability.storageDir"))
+    replace_default("high-availability.storageDir", "store:/high-availability");
   // On Kubernetes and YARN, a job waits for its slots, and does not use up its restart attempts meanwhile.
-  if (spec.high_availability().find("kubernetes") != std::string::npos ||
-      std::ranges::any_of(given, [](const auto& each) {
-        return each.first.starts_with("kubernetes.") || each.first.starts_with("yarn.");
-      }))
-    replace_default("resourcemanager.standalone.start-up-time", "1 d");
+  if (is_managed_flink(spec)) replace_default("resourcemanager.standalone.start-up-time", "1 d");
   given.try_emplace("taskmanager.numberOfTaskSlots", "1");
   for (const auto& [key, value] : given)
     if (const auto used = values.find(key); used == values.end())

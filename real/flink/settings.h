@@ -13,8 +13,8 @@ struct FlinkClusterSettings {
   std::vector<std::string> replaced;  ///< the keys, without the job's values, which may be secret
 };
 
-/// `facts` has the size of the cluster.
-FlinkClusterSettings flink_cluster_settings(const FlinkSpec& spec, const FlinkFacts& facts);
+/// `facts` has the size of the cluster. `version` is Flink's; "": the latest.
+FlinkClusterSettings flink_cluster_settings(const FlinkSpec& spec, const FlinkFacts& facts, const std::string& version);
 
 /// The system properties and module options in `env.java.opts` for a "jobmanager" or a "taskmanager".
 std::vector<std::string> flink_java_options(const FlinkSpec& spec, const std::string& process);

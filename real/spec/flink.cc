@@ -1,19 +1,16 @@
-// Both formats of Flink's configuration become one flat map, as they do in Flink.
+// The deployment is read as `wavetank import flink` reads it. A SQL script and the scenario then override its settings.
 #include "real/spec/flink.h"
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 #include <unistd.h>
 
 #include <algorithm>
-#include <boost/algorithm/string/case_conv.hpp>
-#include <boost/algorithm/string/trim.hpp>
 #include <filesystem>
-#include <sstream>
 
 #include "env/escape.h"
-#include "real/host/sandbox.h"
-#include "scenarios/text/document.h"
+#include "env/text.h"
+#include "import/systems/sql_script.h"
+#include "real/spec/flink_files.h"
 #include "scenarios/text/field_builders.h"
 #include "systems/keys/real_keys.h"
 
@@ -24,45 +21,48 @@ namespace {
 constexpr uint32_t kMostConfiguredParallelism = 4;
 constexpr uint32_t kMostFlinkSlots = 32'768;
 
-/// Flink reads a list from its YAML text.
-std::string flink_flow_text(const scenarios::Node& node) {
-  std::vector<std::string> items;
-  items.reserve(node.items.size() + node.entries.size());
-  for (const scenarios::Node& item : node.items) items.push_back(flink_flow_text(item));
-  for (const scenarios::Node::Entry& each : node.entries)
-    items.push_back(escape::json(each.key) + ": " + flink_flow_text(each.value));
-  if (node.kind == scenarios::Node::Kind::kList) return fmt::format("[{}]", fmt::join(items, ", "));
-  return node.kind == scenarios::Node::Kind::kMap ? fmt::format("{{{}}}", fmt::join(items, ", "))
-                                                  : escape::json(node.text);
-}
+constexpr const char* kPlaceOfProperties = "flink.properties";
 
 class FlinkConfigurationReader {
  public:
-  explicit FlinkConfigurationReader(FlinkSpec& spec) : spec_(spec) {}
+  explicit FlinkConfigurationReader(FlinkSpec& spec) : spec_(spec) { spec.files = files_; }
 
-  void read_file(const std::filesystem::path& path) {
-    document_.file = path;
-    if (std::error_code ignored; !std::filesystem::is_regular_file(path, ignored) || ::access(path.c_str(), R_OK) != 0)
-      return refuse(0, "cannot read this file", "name the job's config.yaml or flink-conf.yaml");
-    const std::string text = scenarios::as_utf8(contents_of(path));
-    if (path.stem().string().ends_with("flink-conf")) return read_legacy(text);
-    document_ = scenarios::parse_document(path, text);
-    for (const scenarios::Problem& each : document_.problems)
-      refuse(each.line, each.message, "a file in Flink's older format must be named flink-conf.yaml");
-    const scenarios::Node& root = document_.root;
-    if (const scenarios::Node* const spec = root.find("spec");
-        spec != nullptr && spec->find("flinkConfiguration") != nullptr)
-      return read_deployment(*spec);
-    if (root.find("apiVersion") != nullptr || root.find("services") != nullptr ||
-        (root.kind != scenarios::Node::Kind::kMap && root.kind != scenarios::Node::Kind::kNull))
-      return refuse(root.line, "this is no configuration file of Flink",
-                    "name a config.yaml, a flink-conf.yaml, or a FlinkDeployment with `flinkConfiguration`");
-    flatten(root, "");
+  void read_deployment(const std::filesystem::path& path) {
+    if (!can_read(path, "name the job's config.yaml, flink-conf.yaml or deployment")) return;
+    Result<imports::FlinkApplication> deployment = imports::read_flink_application(path, spec_.deployment);
+    if (!deployment) return refuse_file(deployment.error());
+    files_->deployment = std::move(*deployment);
+    files_->folders = files_->deployment.folders;
+    for (const auto& [key, option] : files_->deployment.options.all()) set(key, option.value, option.place);
   }
 
-  void set(const std::string& key, const std::string& value, int line) {
+  void read_script(const std::filesystem::path& path) {
+    if (!can_read(path, "name the job's SQL script or Python file")) return;
+    Result<imports::TextFile> script = imports::read_text_file(path);
+    if (!script) return refuse_file(script.error());
+    files_->script = std::move(*script);
+    if (!spec_.is_sql()) return;
+    const imports::Properties session = imports::session_options(files_->script);
+    for (const auto& [key, option] : session.all())
+      // The statements of a set, which all belong to one job, cannot have a SET between them.
+      if (is_taken_from_sql(key) && !option.value.empty()) set(key, option.value, option.place);
+  }
+
+  void set(const std::string& key, const std::string& value, const std::string& place) {
     spec_.settings[key] = value;
-    lines_[key] = line;
+    places_[key] = place;
+  }
+
+  /// What the user says about a folder also holds for the volumes in it.
+  void override_folders() {
+    std::map<std::string, imports::FolderKind> stated;
+    for (const std::string& path : spec_.shared_folders)
+      stated[imports::mount_path(path)] = imports::FolderKind::kShared;
+    for (const std::string& path : spec_.local_folders) stated[imports::mount_path(path)] = imports::FolderKind::kLocal;
+    for (const auto& folder : stated) {
+      std::erase_if(files_->folders, [&](const auto& each) { return each.first.starts_with(folder.first); });
+      files_->folders[folder.first] = {folder.second};
+    }
   }
 
   FlinkFacts facts() {
@@ -72,50 +72,55 @@ class FlinkConfigurationReader {
                      .slots = count("taskmanager.numberOfTaskSlots")};
     if (const Duration pause = duration("execution.checkpointing.min-pause", 0_s); facts.checkpoint_interval > 0_s)
       facts.checkpoint_interval = std::max(facts.checkpoint_interval, pause);
-    if (lines_["parallelism.default"] != 0) facts.parallelism = std::min(facts.parallelism, kMostConfiguredParallelism);
+    if (places_["parallelism.default"] != kPlaceOfProperties)
+      facts.parallelism = std::min(facts.parallelism, kMostConfiguredParallelism);
     facts.taskmanagers = spec_.taskmanagers != 0 ? spec_.taskmanagers : facts.parallelism > facts.slots ? 2 : 1;
     facts.slots = std::max(facts.slots, (facts.parallelism - 1) / facts.taskmanagers + 1);
     const std::string type = spec_.high_availability();
     facts.high_availability = !type.empty() && type != "none";
+    facts.local_folders = check_folders(facts.high_availability);
     return facts;
   }
 
  private:
-  /// Without the source line, which may hold a secret.
-  void refuse(int line, const std::string& message, const char* hint) {
-    spec_.problems.push_back({document_.file, line, line == 0 ? 0 : 1, message, hint});
+  bool can_read(const std::filesystem::path& path, const char* hint) {
+    std::error_code ignored;
+    if (std::filesystem::is_regular_file(path, ignored) && ::access(path.c_str(), R_OK) == 0) return true;
+    spec_.problems.push_back({path, 0, 0, "cannot read this file", hint});
+    return false;
+  }
+
+  /// The import's message begins with the place, and names the import's own command and option.
+  void refuse_file(const Error& error) {
+    const size_t end = error.message.find(": ");
+    std::string message = error.message.substr(end == std::string::npos ? 0 : end + 2);
+    message = replaced(message, "with --job", "with --flink-deployment or flink.deployment");
+    spec_.problems.push_back(
+        flink_problem_at(error.message.substr(0, end), replaced(message, "; import the", "; use the")));
   }
 
   void refuse_value(const std::string& key, const char* kind, const char* hint) {
-    refuse(lines_[key], fmt::format("{}: '{}' is no {}", key, escape::excerpt(spec_.setting(key), 60), kind), hint);
-    if (lines_[key] == 0) spec_.problems.back().file = "flink.properties";
+    spec_.problems.push_back(flink_problem_at(
+        places_[key], fmt::format("{}: '{}' is no {}", key, escape::excerpt(spec_.setting(key), 60), kind), hint));
   }
 
-  void read_legacy(const std::string& text) {
-    std::istringstream lines(text);
-    int number = 1;
-    for (std::string line; std::getline(lines, line); ++number) {
-      line = boost::trim_copy(line.substr(0, line.find('#')));
-      if (const size_t colon = line.find(": "); colon != std::string::npos)
-        set(boost::trim_copy(line.substr(0, colon)), boost::trim_copy(line.substr(colon + 2)), number);
+  /// Asks about each folder of an unknown kind, and returns whether any is local.
+  bool check_folders(bool high_availability) {
+    bool any_local = false;
+    for (const FlinkFolderSetting& setting : kFlinkFolderSettings) {
+      const std::string key = setting.key;
+      if (!spec_.settings.contains(key) || (key.starts_with("high-availability") && !high_availability)) continue;
+      const imports::FolderKind kind = flink_folder_kind(spec_, spec_.setting(key));
+      any_local |= kind == imports::FolderKind::kLocal || kind == imports::FolderKind::kEphemeral;
+      if (kind != imports::FolderKind::kUnknown) continue;
+      const std::string path = flink_local_path(spec_, spec_.setting(key));
+      spec_.problems.push_back(
+          flink_problem_at(places_[key],
+                           fmt::format("{}: the files do not show whether all machines share the folder {}", key,
+                                       escape::excerpt(path, 200)),
+                           flink_folder_question(path)));
     }
-  }
-
-  void read_deployment(const scenarios::Node& spec) {
-    if (spec.find("mode") == nullptr || spec.find("mode")->text != "standalone")
-      set("kubernetes.cluster-id", "job", spec.line);
-    flatten(*spec.find("flinkConfiguration"), "");
-    if (const scenarios::Node* const job = spec.find("job"); job != nullptr && job->find("parallelism") != nullptr)
-      set("parallelism.default", job->find("parallelism")->text, job->find("parallelism")->line);
-  }
-
-  void flatten(const scenarios::Node& map, const std::string& prefix) {
-    using enum scenarios::Node::Kind;
-    for (const scenarios::Node::Entry& each : map.entries)
-      if (each.value.kind == kMap)
-        flatten(each.value, prefix + each.key + ".");
-      else if (each.value.kind != kNull)
-        set(prefix + each.key, each.value.kind == kList ? flink_flow_text(each.value) : each.value.text, each.line);
+    return any_local;
   }
 
   Duration duration(const std::string& key, Duration usual) {
@@ -135,8 +140,8 @@ class FlinkConfigurationReader {
   }
 
   FlinkSpec& spec_;
-  scenarios::Document document_;
-  std::map<std::string, int> lines_;  // 0: not from the file
+  std::shared_ptr<FlinkFiles> files_ = std::make_shared<FlinkFiles>();
+  std::map<std::string, std::string> places_;  // of each setting
 };
 
 }  // namespace
@@ -146,22 +151,38 @@ const OptionTable& flink_job_options() {
   using scenarios::option;
   static const OptionTable table(
       "flink",
-      {option("jar", &F::jar, "The job's jar. Like the other paths, it is relative to `directory`.").must_be_given(),
-       option("class", &F::main_class, "The main class. The default is the one in the jar's manifest."),
-       option("arguments", &F::arguments, "The arguments of the main class."),
-       option("config", &F::config, "The job's config.yaml, flink-conf.yaml or FlinkDeployment."),
+      {option("jar", &F::jar, "The job's jar. Like the other paths, it is relative to `directory`."),
+       option("script", &F::script, "In place of `jar`: the job's SQL script (.sql) or PyFlink file (.py)."),
+       option("class", &F::main_class,
+              "The main class. The default is the deployment's, or the one in the jar's manifest."),
+       option("arguments", &F::arguments, "The job's arguments. The default is those of the deployment."),
+       option("config", &F::config,
+              "The job's config.yaml, flink-conf.yaml, FlinkDeployment, Kubernetes manifests or Compose file."),
+       option("deployment", &F::deployment, "The name of the workload or session job, if that file has several."),
        option("properties", &F::properties, "Settings that override that file, each as KEY=VALUE."),
-       option("libraries", &F::libraries, "Further jars, or folders of jars, such as connectors that the jar lacks."),
+       option("libraries", &F::libraries,
+              "Jars, or folders of jars, for Flink's own class path, as in its lib folder."),
+       option("connectors", &F::connectors,
+              "Connectors that `--install-flink` downloads: kafka, jdbc, avro, avro-confluent or iceberg. A script "
+              "gets those that it names."),
+       option("python", &F::python,
+              "The Python that has PyFlink. The default is the one in .venv or venv, or python3."),
+       option(
+           "table_properties", &F::table_properties,
+           "Options of a SQL script's tables and catalogs, each as NAME:KEY=VALUE. An empty value removes the option."),
+       option("shared_folders", &F::shared_folders, "Production's folders that all machines share, as on NFS."),
+       option("local_folders", &F::local_folders, "Production's folders that are on each machine's own disk."),
        option("env", &F::env, "Further environment variables, each as NAME=VALUE."),
        option("version", &F::version,
-              "Flink's version, such as 1.20 or 2. The default is that of FLINK_HOME, or the latest installed one."),
+              "Flink's version, such as 1.20 or 2. The default comes from the job's files, or else FLINK_HOME, or is "
+              "the latest installed one."),
        option("taskmanagers", &F::taskmanagers,
               "The number of TaskManagers. The default is one if its slots suffice, and otherwise two.")});
   return table;
 }
 
 std::string FlinkSpec::high_availability() const {
-  return boost::to_lower_copy(
+  return lower_case(
       setting(settings.contains("high-availability.type") ? "high-availability.type" : "high-availability"));
 }
 
@@ -169,9 +190,12 @@ void read_flink_configuration(FlinkSpec& spec, const std::string& directory) {
   spec.settings.clear();
   spec.problems.clear();
   FlinkConfigurationReader reader(spec);
-  if (!spec.config.empty()) reader.read_file((std::filesystem::path(directory) / spec.config).lexically_normal());
+  const std::filesystem::path folder = directory;
+  if (!spec.config.empty()) reader.read_deployment((folder / spec.config).lexically_normal());
+  if (!spec.is_jar()) reader.read_script((folder / spec.job_file()).lexically_normal());
   for (const std::string& pair : spec.properties)
-    reader.set(pair.substr(0, pair.find('=')), pair.substr(pair.find('=') + 1), 0);
+    reader.set(pair.substr(0, pair.find('=')), pair.substr(pair.find('=') + 1), kPlaceOfProperties);
+  reader.override_folders();
   spec.facts = reader.facts();
 }
 

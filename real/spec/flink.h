@@ -1,7 +1,8 @@
-// The section `flink` of an application's scenario: a job's jar and its own configuration.
+// The section `flink` of an application's scenario: a job's jar or script, and its own configuration.
 #pragma once
 
 #include <map>
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -23,7 +24,10 @@ struct FlinkFacts {
   uint32_t taskmanagers = 1;
   uint32_t slots = 1;  ///< of each TaskManager
   bool high_availability = false;
+  bool local_folders = false;  ///< a folder for checkpoints or recovery is on each node's own disk
 };
+
+struct FlinkFiles;
 
 /// Its paths are relative to the scenario's `directory`.
 struct FlinkSpec {
@@ -36,13 +40,25 @@ struct FlinkSpec {
   std::vector<std::string> env;
   std::string version;
   uint32_t taskmanagers = 0;
+  std::string script;      ///< in place of `jar`
+  std::string deployment;  ///< one of several in `config`
+  std::vector<std::string> connectors;
+  std::string python;
+  std::vector<std::string> table_properties;  ///< TABLE:KEY=VALUE
+  std::vector<std::string> shared_folders;
+  std::vector<std::string> local_folders;
 
   // These are no keys. read_flink_configuration() fills them.
-  FlinkSettings settings;  ///< of `config` and `properties`
+  FlinkSettings settings;  ///< of `config`, a SQL script and `properties`
+  std::shared_ptr<const FlinkFiles> files;
   FlinkFacts facts;
   std::vector<scenarios::Problem> problems;  ///< they prevent a run, but not the judging of a record
 
-  bool given() const { return !jar.empty(); }
+  bool given() const { return !job_file().empty(); }
+  const std::string& job_file() const { return script.empty() ? jar : script; }
+  bool is_sql() const { return job_file().ends_with(".sql"); }
+  bool is_python() const { return job_file().ends_with(".py"); }
+  bool is_jar() const { return !is_sql() && !is_python(); }
   /// Its type, in lower case; "" if it is not set.
   std::string high_availability() const;
   /// "" if it is not set.

@@ -168,6 +168,15 @@ void doubt_restart_attempts(const Record& record, const std::vector<FlinkEvent>&
                             "TaskManager dead; Kubernetes and YARN notice that sooner");
 }
 
+void doubt_failed_job(const Record& record, const std::vector<FlinkEvent>& events, scenarios::RunResult& run) {
+  if (first_named(events, "job.failed") == nullptr ||
+      std::ranges::count(record.header.replaced_settings, fmt::format("{} (now false)", kRestartsFailedJob)) == 0)
+    return;
+  for (Finding& finding : run.findings)
+    if (finding.invariant == "convergence")
+      faults::waive_finding(finding, "the job failed, and in production the operator would have started it again");
+}
+
 }  // namespace
 
 void describe_flink_job(const Record& record, scenarios::RunResult& run) {
@@ -187,6 +196,7 @@ void describe_flink_job(const Record& record, scenarios::RunResult& run) {
   run.details.lanes.push_back(flink_job_lane(record, events));
   add_flink_exceptions(events, run);
   doubt_restart_attempts(record, events, run);
+  doubt_failed_job(record, events, run);
 }
 
 void doubt_flink_input(const Record& record, const std::vector<DamagedResult>& damaged, scenarios::RunResult& run) {

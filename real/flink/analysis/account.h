@@ -7,6 +7,9 @@
 
 namespace wavetank::real {
 
+/// With this setting, Flink's Kubernetes operator starts a failed job again. A test has no operator.
+inline constexpr const char* kRestartsFailedJob = "kubernetes.operator.job.restart.failed";
+
 /// Adds the checkpoints, restarts, exceptions and late records. `run` must have all its findings, because a job that
 /// only a standalone cluster lets fail becomes inconclusive.
 void describe_flink_job(const Record& record, scenarios::RunResult& run);

@@ -1,4 +1,4 @@
-// The messages are those of Flink 1.20 and 2: CheckpointCoordinator, CheckpointFailureManager, Execution, Task,
+// The messages are those of Flink 1.17 to 2: CheckpointCoordinator, CheckpointFailureManager, Execution, Task,
 // DefaultExecutionGraph, JobMaster, SubtaskCheckpointCoordinatorImpl and KafkaCommitter.
 #include "real/flink/analysis/events.h"
 

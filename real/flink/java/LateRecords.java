@@ -21,7 +21,8 @@ public final class LateRecords implements MetricReporterFactory, MetricReporter,
   @Override public synchronized void report() { printers.values().forEach(Runnable::run); }
 
   @Override public synchronized void notifyOfAddedMetric(Metric metric, String name, MetricGroup group) {
-    if (!name.equals("numLateRecordsDropped") || !(metric instanceof Counter counter)) return;
+    // A window join has leftNumLateRecordsDropped and rightNumLateRecordsDropped.
+    if (!name.endsWith("umLateRecordsDropped") || !(metric instanceof Counter counter)) return;
     String operator = group.getAllVariables().get("<operator_name>") + "/" + group.getAllVariables().get("<subtask_index>");
     long[] printed = {0};
     printers.put(metric, () -> {

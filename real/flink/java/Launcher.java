@@ -2,8 +2,6 @@
 package wavetank;
 
 import java.io.File;
-import java.net.URL;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -19,20 +17,23 @@ import org.apache.flink.runtime.taskexecutor.TaskManagerRunner;
 import org.apache.flink.runtime.util.JvmShutdownSafeguard;
 import org.apache.flink.shaded.zookeeper3.org.apache.zookeeper.server.ZooKeeperServerMain;
 import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
+import org.apache.flink.util.FileUtils;
 
 public final class Launcher extends ApplicationClusterEntryPoint {
   private Launcher(Configuration settings, PackagedProgram program) {
     super(settings, program, StandaloneResourceManagerFactory.getInstance());
   }
 
-  /** Takes the kind of process. For a JobManager, its jars, its main class and the job's arguments follow. */
+  @Override protected boolean supportsReactiveMode() { return true; }
+
+  /** Takes the kind of process. For a JobManager, its jar or "", its main class and the job's arguments follow. */
   public static void main(String[] arguments) throws Exception {
     JvmShutdownSafeguard.installAsShutdownHook(LOG);
+    if (arguments[0].endsWith("manager")) FileUtils.deleteDirectory(Folder.EPHEMERAL);
     switch (arguments[0]) {
       case "jobmanager" -> {
-        String[] jars = arguments[1].split(":");
-        if (arguments[2].isEmpty()) arguments[2] = mainClassOf(jars[0]);
-        runJobManager(settings(), jars, Arrays.copyOfRange(arguments, 2, arguments.length));
+        if (arguments[2].isEmpty()) arguments[2] = mainClassOf(arguments[1]);
+        runJobManager(settings(), arguments[1], Arrays.copyOfRange(arguments, 2, arguments.length));
       }
       case "taskmanager" -> runTaskManager(settings());
       case "zookeeper" -> {
@@ -66,19 +67,31 @@ public final class Launcher extends ApplicationClusterEntryPoint {
     }
   }
 
-  private static void runJobManager(Configuration settings, String[] jars, String... arguments) throws Exception {
+  private static boolean hasNestedJars(String path) throws Exception {
+    try (JarFile jar = new JarFile(path)) {
+      return jar.stream().anyMatch(entry -> entry.getName().startsWith("lib/") && entry.getName().endsWith(".jar"));
+    }
+  }
+
+  private static void runJobManager(Configuration settings, String jar, String... arguments) throws Exception {
     while (!Store.read("savepoint-" + (Submission.rescales + 1)).isEmpty()) ++Submission.rescales;
     if (Submission.rescales > 0) {
-      settings.setString("execution.state-recovery.path", Store.read("savepoint-" + Submission.rescales));
+      for (String key : List.of("execution.state-recovery.path", "execution.savepoint.path")) // the second before 1.20
+        settings.setString(key, Store.read("savepoint-" + Submission.rescales));
       settings.setString("parallelism.default", Store.read("rescale-" + Submission.rescales));
       // High availability may remember that the job with the previous id has finished.
       if (settings.containsKey("high-availability.storageDir"))
         settings.setString("$internal.pipeline.job-id", new JobID(0, Submission.rescales).toHexString());
     }
-    List<URL> urls = new ArrayList<>();
-    for (String jar : jars) urls.add(new File(jar).toURI().toURL());
-    PackagedProgram program = PackagedProgram.newBuilder().setConfiguration(settings).setUserClassPaths(urls)
-        .setEntryPointClassName(Submission.class.getName()).setArguments(arguments).build();
+    Submission.clusterSettings = settings;
+    PackagedProgram.Builder builder = PackagedProgram.newBuilder().setConfiguration(settings)
+        .setEntryPointClassName(Submission.class.getName()).setArguments(arguments);
+    // Flink unpacks the jars in a jar file's lib/. It also sends a jar file to each TaskManager, which costs time.
+    if (!jar.isEmpty() && hasNestedJars(jar))
+      builder.setJarFile(new File(jar));
+    else if (!jar.isEmpty())
+      builder.setUserClassPaths(List.of(new File(jar).toURI().toURL()));
+    PackagedProgram program = builder.build();
     configureExecution(settings, program);
     runClusterEntrypoint(new Launcher(settings, program));
   }
@@ -91,13 +104,13 @@ public final class Launcher extends ApplicationClusterEntryPoint {
   public static final class Rehearsal {
     static void run() throws Exception {
       Store.FOLDER.mkdirs();
-      runJobManager(settings(), new String[0], Rehearsal.class.getName());
+      runJobManager(settings(), "", Rehearsal.class.getName());
     }
 
     private static Configuration settings() {
       return Configuration.fromMap(Map.of("jobmanager.rpc.address", "localhost", "rest.address", "localhost",
           "taskmanager.host", "localhost", "execution.checkpointing.interval", "1 s",
-          "execution.checkpointing.dir", "store:/checkpoints", "state.backend.type", "rocksdb"));
+          "state.checkpoints.dir", "store:/checkpoints", "state.backend.type", "rocksdb"));
     }
 
     public static void main(String[] arguments) throws Exception {

@@ -13,14 +13,14 @@ import org.apache.flink.core.fs.FileStatus;
 import org.apache.flink.core.fs.FileSystem;
 import org.apache.flink.core.fs.FileSystemFactory;
 import org.apache.flink.core.fs.Path;
-import org.apache.flink.core.fs.local.LocalFileStatus;
-import org.apache.flink.core.fs.local.LocalFileSystem;
 import org.apache.flink.core.fs.local.LocalRecoverableWriter;
 
-public final class Store extends LocalFileSystem {
+public final class Store extends Folder {
   static final File FOLDER = new File(System.getenv("WAVETANK_SHARED"), ".flink-store");
   /** Without it, a checkpoint or a restore would take almost no virtual time, and no fault could hit it. */
   private static final int LATENCY_MS = 50;
+
+  private Store() { super(URI.create("store:/"), FOLDER); }
 
   public static final class Factory implements FileSystemFactory {
     @Override public String getScheme() { return "store"; }
@@ -54,9 +54,7 @@ public final class Store extends LocalFileSystem {
     return path;
   }
 
-  @Override public URI getUri() { return URI.create("store:/"); }
-  @Override public boolean isDistributedFS() { return true; }
-  @Override public File pathToFile(Path path) { return new File(FOLDER, path.getPath()); }
+  @Override public FileStatus getFileStatus(Path path) throws IOException { return super.getFileStatus(reach(path, 0)); }
   @Override public boolean exists(Path path) throws IOException { return super.exists(reach(path, 0)); }
   @Override public boolean mkdirs(Path path) throws IOException { return super.mkdirs(reach(path, 0)); }
   @Override public boolean rename(Path from, Path to) throws IOException { return super.rename(reach(from, 0), to); }
@@ -71,11 +69,5 @@ public final class Store extends LocalFileSystem {
   @Override public LocalRecoverableWriter createRecoverableWriter() throws IOException {
     reach(null, LATENCY_MS);
     return super.createRecoverableWriter();
-  }
-
-  @Override public FileStatus getFileStatus(Path path) throws IOException {
-    return new LocalFileStatus(((LocalFileStatus) super.getFileStatus(reach(path, 0))).getFile(), this) {
-      @Override public Path getPath() { return path; }
-    };
   }
 }

@@ -16,8 +16,6 @@ import org.apache.flink.core.execution.JobClient;
 import org.apache.flink.core.execution.PipelineExecutor;
 import org.apache.flink.core.execution.PipelineExecutorFactory;
 import org.apache.flink.core.execution.SavepointFormatType;
-import org.apache.flink.runtime.state.CheckpointStorage;
-import org.apache.flink.runtime.state.storage.FileSystemCheckpointStorage;
 import org.apache.flink.streaming.api.environment.CheckpointConfig;
 import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
 import org.apache.flink.streaming.api.environment.StreamExecutionEnvironmentFactory;
@@ -28,6 +26,7 @@ import org.apache.flink.util.TimeUtils;
 public final class Submission extends StreamExecutionEnvironment {
   /** How often the job was stopped with a savepoint before this process started. */
   static int rescales;
+  static Configuration clusterSettings;
   /** A JobManager that regains its leadership runs the main method again, and gets a new client. */
   private static volatile JobClient client;
   private static boolean submitted;
@@ -53,12 +52,22 @@ public final class Submission extends StreamExecutionEnvironment {
       Throwable cause = error instanceof InvocationTargetException ? error.getCause() : error;
       if (!Store.read("job").isEmpty()) throw cause;
       cause.printStackTrace();
-      Launcher.refuse("The job's main method failed: " + cause + (cause instanceof LinkageError
-          ? ". Check Flink's version, and name missing jars in flink.libraries." : ""));
+      Launcher.refuse("The job's main method failed: " + explain(cause));
     }
   }
 
-  private static Field field(Class<?> owner, String name) throws NoSuchFieldException {
+  /** A failed SQL statement shows what is wrong only in its innermost cause. */
+  private static String explain(Throwable failure) {
+    Throwable root = failure;
+    while (root.getCause() != null) root = root.getCause();
+    String text = failure.toString().lines().findFirst().orElse("");
+    if (root != failure) text += "; caused by " + root.toString().lines().findFirst().orElse("");
+    if (text.contains("Could not find any factory") || root instanceof ClassNotFoundException)
+      return text + " Name the missing connector with --flink-connector, or its jar with --flink-library.";
+    return root instanceof LinkageError ? text + ". Check that the job and its libraries are for this version of Flink." : text;
+  }
+
+  static Field field(Class<?> owner, String name) throws NoSuchFieldException {
     Field field = owner.getDeclaredField(name);
     field.setAccessible(true);
     return field;
@@ -90,41 +99,37 @@ public final class Submission extends StreamExecutionEnvironment {
     CheckpointConfig checkpoints = graph.getCheckpointConfig();
     Store.write("job", (checkpoints.isCheckpointingEnabled() ? checkpoints.getCheckpointInterval() : 0) + " "
         + checkpoints.getMinPauseBetweenCheckpoints() + " " + checkpoints.getCheckpointTimeout() + " " + restartDelay(graph)
-        + " " + slots.values().stream().reduce(0, Integer::sum) + redirect(graph));
+        + " " + slots.values().stream().reduce(0, Integer::sum) + Redirection.apply(graph, settingsOf(graph)));
   }
 
   private static long restartDelay(StreamGraph graph) throws Exception {
     long longest = 0;
     for (String key : List.of("fixed-delay.delay", "failure-rate.delay", "exponential-delay.max-backoff"))
-      longest = Math.max(longest, TimeUtils.parseDuration(graph.getJobConfiguration().getString("restart-strategy." + key, "0")).toMillis());
+      longest = Math.max(longest, TimeUtils.parseDuration(settingsOf(graph).getString("restart-strategy." + key, "0")).toMillis());
     try {
       Object strategy = graph.getExecutionConfig().getClass().getMethod("getRestartStrategy").invoke(graph.getExecutionConfig());
       for (var getter : strategy.getClass().getMethods())
-        if (getter.getName().matches("get.*(Attempts|MaxBackoff).*") && getter.invoke(strategy) instanceof java.time.Duration delay)
-          longest = Math.max(longest, delay.toMillis());
+        if (getter.getName().matches("get.*(Attempts|MaxBackoff).*")) longest = Math.max(longest, millis(getter.invoke(strategy)));
     } catch (NoSuchMethodException removedInFlink2) {
       // The settings are all that there is.
     }
     return longest;
   }
 
-  private static String redirect(StreamGraph graph) throws Exception {
-    if (graph.getStateBackend() instanceof CheckpointStorage legacy && !legacy.toString().contains("checkpoints: 'null'"))
-      Launcher.refuse("The folder of a legacy state backend cannot be redirected. Use state.backend.type in its place.");
-    String keys = "";
-    if (field(StreamGraph.class, "checkpointStorage").get(graph) instanceof FileSystemCheckpointStorage storage
-        && !storage.getCheckpointPath().toString().startsWith("store:")) {
-      graph.setCheckpointStorage(new FileSystemCheckpointStorage("store:/checkpoints"));
-      keys += " setCheckpointStorage";
+  /** Before Flink 1.19, a delay has Flink's own class Time. 0 for a value that is no delay. */
+  private static long millis(Object value) throws Exception {
+    if (value instanceof java.time.Duration delay) return delay.toMillis();
+    if (value == null || !value.getClass().getSimpleName().equals("Time")) return 0;
+    return (Long) value.getClass().getMethod("toMilliseconds").invoke(value);
+  }
+
+  /** Before Flink 1.19, a job has no configuration of its own. */
+  private static Configuration settingsOf(StreamGraph graph) throws Exception {
+    try {
+      return (Configuration) StreamGraph.class.getMethod("getJobConfiguration").invoke(graph);
+    } catch (NoSuchMethodException addedInFlink119) {
+      return new Configuration(clusterSettings);
     }
-    Configuration settings = graph.getJobConfiguration();
-    for (String key : List.of("execution.checkpointing.dir", "state.checkpoints.dir",
-        "execution.checkpointing.savepoint-dir", "state.savepoints.dir"))
-      if (!settings.getString(key, "store:").startsWith("store:")) {
-        settings.setString(key, key.contains("savepoint") ? "store:/savepoints" : "store:/checkpoints");
-        keys += " " + key;
-      }
-    return keys;
   }
 
   private static void awaitRescale(JobClient job) {
@@ -136,9 +141,11 @@ public final class Submission extends StreamExecutionEnvironment {
   /** After the exit, the driver starts a new JobManager, which finds the savepoint. */
   private static void rescale() {
     if (Store.read("rescale-" + (rescales + 1)).isEmpty()) return;
+    String folder = clusterSettings.getString("execution.checkpointing.savepoint-dir",
+        clusterSettings.getString("state.savepoints.dir", "store:/savepoints"));
     try {
       Store.write("savepoint-" + (rescales + 1),
-          client.stopWithSavepoint(false, "store:/savepoints", SavepointFormatType.CANONICAL).get());
+          client.stopWithSavepoint(false, folder, SavepointFormatType.CANONICAL).get());
       Thread.sleep(1000); // Flink removes the finished job from high availability's store
       new Thread(() -> System.exit(0)).start();
       Thread.sleep(4000); // after 5 s of shutdown, Flink would halt with an error

@@ -4,10 +4,13 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "real/flink/analysis/account.h"
+#include <algorithm>
+
+#include "env/text.h"
 #include "real/flink/analysis/events.h"
 #include "real/flink/cluster.h"
-#include "real/flink/installation.h"
+#include "real/flink/job.h"
+#include "real/flink/plan.h"
 
 namespace wavetank::real {
 namespace {
@@ -19,8 +22,9 @@ class FlinkRuntime final : public Runtime {
   size_t reproducer_seeds() const override { return 3; }
 
   Result<void> prepare(const ApplicationSpec& spec, const RealOptions& options) const override {
-    return find_flink(spec.flink.version).and_then([&](const FlinkInstallation& flink) {
-      return prepare_flink(flink, options);
+    return find_flink_for(spec.flink, spec.directory).and_then([&](const FlinkRuntimeFiles& found) {
+      std::ranges::for_each(flink_plan(spec, found.flink.version), options.progress);
+      return prepare_flink(found.flink, options);
     });
   }
 
@@ -41,9 +45,15 @@ class FlinkRuntime final : public Runtime {
   }
 
   std::vector<std::string> describe(const ApplicationSpec& spec, const Record& record) const override {
-    return {flink_settings_text(record.header),
-            fmt::format("parallelism.default: {}; TaskManagers: {}", spec.flink.facts.parallelism,
-                        spec.flink.facts.taskmanagers)};
+    // The plan has come before the runs, so only what the job's code has changed is new.
+    std::vector<std::string> changed = record.header.replaced_settings;
+    std::erase_if(changed, [](const std::string& each) { return !mentions_any(each, {"in the job's code", ":// ("}); });
+    std::vector<std::string> lines{fmt::format(
+        "Flink {}; checkpoint interval: {}; parallelism.default: {}; TaskManagers: {}", record.header.flink_version,
+        spec.flink.facts.checkpoint_interval == 0_s ? "none" : format_option(spec.flink.facts.checkpoint_interval),
+        spec.flink.facts.parallelism, spec.flink.facts.taskmanagers)};
+    if (!changed.empty()) lines.push_back(fmt::format("also replaced: {}", fmt::join(changed, ", ")));
+    return lines;
   }
 };
 

@@ -1,0 +1,27 @@
+// The ignored fields are derived from the manifest, so a field that nobody here has heard of is listed too.
+#include "import/files/field_account.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "env/escape.h"
+#include "import/files/resource.h"
+
+namespace wavetank::imports {
+
+void FieldAccount::add_unused(const scenarios::Node& node, const std::string& path,
+                              std::vector<std::string>& unused) const {
+  if (used_.contains(path) || node.kind == scenarios::Node::Kind::kNull) return;
+  const auto is_below = [&](const std::string& each) {
+    return each.starts_with(path + ".") || each.starts_with(path + "[");
+  };
+  if (std::ranges::none_of(used_, is_below)) return unused.push_back(escape::excerpt(path, 200));
+  for (const scenarios::Node::Entry& entry : node.entries)
+    if (entry.key != "name" || !path.ends_with(']'))
+      add_unused(entry.value, fmt::format("{}.{}", path, entry.key), unused);
+  for (const scenarios::Node& item : node.items)
+    add_unused(item, fmt::format("{}[{}]", path, field_at(item, "name").text), unused);
+}
+
+}  // namespace wavetank::imports

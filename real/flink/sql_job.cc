@@ -1,0 +1,236 @@
+// Flink parses the SQL. This finds only the words outside parentheses, and the options after WITH.
+#include "real/flink/sql_job.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <set>
+
+#include "env/escape.h"
+#include "env/text.h"
+#include "import/systems/sql_script.h"
+#include "real/host/process.h"
+#include "real/spec/flink_files.h"
+
+namespace wavetank::real {
+namespace {
+
+/// The same as in Folder.java.
+constexpr std::string_view kObjectStoreSchemes = "abfs abfss gs hdfs oss s3 s3a s3p wasb wasbs";
+constexpr std::string_view kRemoteFolder = "file://${WAVETANK_SHARED}/remote/";
+
+/// With their quotes as in SQL, where '' is one.
+using SqlOptions = std::vector<std::pair<std::string, std::string>>;
+
+/// `statement` in lower case, with blanks for whatever is quoted or within parentheses. Every position stays.
+std::string sql_outline(const std::string& statement) {
+  std::string outline = lower_case(statement);
+  char quote = 0;
+  int depth = 0;
+  for (char& c : outline) {
+    const bool quoted = quote != 0 || c == '\'' || c == '`';
+    if (quoted) quote = quote == 0 ? c : quote == c ? '\0' : quote;
+    if (!quoted && c == ')') --depth;
+    const bool hidden = quoted || depth > 0 || c == '\n' || c == '\t';
+    if (!quoted && c == '(') ++depth;
+    if (hidden) c = ' ';
+  }
+  return outline;
+}
+
+/// The position after the parenthesis of "WITH ("; npos if there is none.
+size_t start_of_sql_options(const std::string& outline) {
+  for (size_t open = outline.find('('); open != std::string::npos; open = outline.find('(', open + 1))
+    if (const std::vector<std::string> before = words_of(outline.substr(0, open), " )");
+        !before.empty() && before.back() == "with")
+      return open + 1;
+  return std::string::npos;
+}
+
+SqlOptions sql_options_in(const std::string& clause) {
+  std::vector<std::string> literals;
+  for (size_t open = clause.find('\''); open != std::string::npos;) {
+    size_t close = std::min(clause.find('\'', open + 1), clause.size());
+    while (clause.compare(close, 2, "''") == 0) close = std::min(clause.find('\'', close + 2), clause.size());
+    literals.push_back(clause.substr(open + 1, close - open - 1));
+    open = clause.find('\'', close + 1);
+  }
+  SqlOptions options;
+  for (size_t i = 0; i + 1 < literals.size(); i += 2) options.emplace_back(literals[i], literals[i + 1]);
+  return options;
+}
+
+/// The first ${NAME} in capitals that no run defines; "" if there is none. Connectors have patterns such as ${table}.
+std::string undefined_sql_variable(const std::string& text) {
+  for (size_t at = text.find("${"); at != std::string::npos; at = text.find("${", at + 1))
+    if (std::string name = text.substr(at + 2, text.find('}', at) - at - 2);
+        name == upper_case(name) && !is_among(name, "WAVETANK_SHARED KAFKA_BOOTSTRAP_SERVERS"))
+      return name;
+  return {};
+}
+
+class SqlJobReader {
+ public:
+  explicit SqlJobReader(const FlinkSpec& spec) : spec_(spec) {}
+
+  SqlJob read() {
+    // The first definition of a variable counts.
+    std::vector<std::string> variables(spec_.env.rbegin(), spec_.env.rend());
+    std::ranges::copy(spec_.files->deployment.manager_env, std::back_inserter(variables));
+    for (const auto& [whole, last_line] : imports::sql_statements(script_)) {
+      const std::string text = stripped(whole);
+      const std::string from_start = whole.substr(whole.find(text));
+      place_ = script_.place(last_line - static_cast<int>(std::ranges::count(from_start, '\n')));
+      if (!text.empty()) add(expand_variables(text, variables));
+    }
+    if (in_set_) refuse("the statement set has no END", "close it with `END;`");
+    place_ = script_.name;
+    if (jobs_ == 0) refuse("the script starts no job", "it needs an INSERT, a statement set or CREATE TABLE … AS");
+    for (const std::string& item : spec_.table_properties)
+      if (const std::string name = item.substr(0, item.find(':')); !created_.contains(name))
+        refuse(fmt::format("table_properties: the script creates no table or catalog '{}' with options",
+                           escape::excerpt(name)),
+               fmt::format("it creates {}", fmt::join(created_, ", ")));
+    return std::move(job_);
+  }
+
+ private:
+  void refuse(const std::string& message, const std::string& hint) {
+    job_.problems.push_back(flink_problem_at(place_, message, hint));
+  }
+
+  void add(const std::string& text) {
+    const std::string outline = sql_outline(text);
+    const std::vector<std::string> words = words_of(outline, " ()");
+    const auto has = [&](const char* word) { return std::ranges::count(words, word) != 0; };
+    const std::string verb = words.empty() || outline.starts_with('(') ? "select" : words.front();
+    if (in_set_) {
+      in_set_ = verb != "end";
+      job_.statements.back().text.append(in_set_ ? text + ";\n" : "END");
+    } else if (words.size() > 2 && words[1] == "statement" && words[2] == "set") {
+      // Only the SQL client knows BEGIN STATEMENT SET. In the other form, the first INSERT follows without a semicolon.
+      in_set_ = true;
+      add_job(verb == "begin" ? "EXECUTE STATEMENT SET BEGIN\n" : text + ";\n");
+    } else if (is_among(verb, "clear desc describe exit explain help quit select show values with")) {
+      job_.ignored.push_back(fmt::format("{} at {}", upper_case(verb), place_));
+    } else if (verb == "set") {
+      add_setting(text);
+    } else if (const bool copies = verb == "create" && has("table") && has("as");
+               copies || verb == "insert" || has("execute")) {
+      add_job(copies ? with_test_options(text, true) : text);
+    } else {
+      job_.statements.push_back({place_, verb == "create" ? with_test_options(text, false) : text});
+    }
+  }
+
+  void add_job(std::string text) {
+    if (++jobs_ == 2)
+      refuse("this statement starts a second job, and a test can follow only one",
+             "test each job alone, or join them between `BEGIN STATEMENT SET;` and `END;`");
+    job_.statements.push_back({place_, std::move(text)});
+  }
+
+  void add_setting(const std::string& text) {
+    const std::string key = stripped(replaced(text.substr(3, text.find('=') - 3), "'", ""));
+    const auto overrides = [&](const std::string& property) { return property.starts_with(key + "="); };
+    if (mentions(text, "=") && !is_taken_from_sql(key) && std::ranges::none_of(spec_.properties, overrides))
+      job_.statements.push_back({place_, text});
+  }
+
+  std::string with_test_options(const std::string& text, bool copies) {
+    const std::string outline = sql_outline(text);
+    const size_t start = start_of_sql_options(outline);
+    const size_t end = outline.find(')', std::min(start, outline.size()));
+    const std::string name = imports::table_after(text, "create", "or replace temporary table catalog if not exists");
+    if (end == std::string::npos || name.empty()) return text;
+    created_.insert(name);
+    SqlOptions options = sql_options_in(text.substr(start, end - start));
+    override_options(name, options);
+    turn_off_security(name, options);
+    redirect_storage(name, copies || std::ranges::count(written_, name) != 0, options);
+    std::vector<std::string> pairs;
+    for (const auto& [key, value] : options) {
+      if (const std::string variable = undefined_sql_variable(value); !variable.empty())
+        refuse(fmt::format("{}: the variable {} has no value", escape::excerpt(key), escape::excerpt(variable)),
+               "set it with --env NAME=VALUE or in flink.env");
+      pairs.push_back(fmt::format("'{}' = '{}'", key, value));
+      job_.options.push_back(fmt::format("{}={}", key, value));
+    }
+    return fmt::format("{}{}{}", text.substr(0, start), fmt::join(pairs, ", "), text.substr(end));
+  }
+
+  void note_replaced(const std::string& name, const std::string& key, const std::string& now) {
+    job_.replaced.push_back(fmt::format("{} of {} ({})", escape::excerpt(key, 80), escape::excerpt(name, 80), now));
+  }
+
+  void override_options(const std::string& name, SqlOptions& options) {
+    for (const std::string& item : spec_.table_properties) {
+      if (!item.starts_with(name + ":")) continue;
+      const std::string key = replaced(item.substr(name.size() + 1, item.find('=') - name.size() - 1), "'", "''");
+      const std::string value = replaced(item.substr(item.find('=') + 1), "'", "''");
+      std::erase_if(options, [&](const auto& option) { return option.first == key; });
+      if (!value.empty()) options.emplace_back(key, value);
+      note_replaced(name, key, value.empty() ? "removed by table_properties" : "set by table_properties");
+    }
+  }
+
+  /// The test's brokers have neither TLS nor SASL.
+  void turn_off_security(const std::string& name, SqlOptions& options) {
+    std::erase_if(options, [&](const auto& option) {
+      const std::string& key = option.first;
+      const bool secures = key == "properties.security.protocol" || key.starts_with("properties.sasl.") ||
+                           key.starts_with("properties.ssl.");
+      if (secures) note_replaced(name, key, "removed");
+      return secures;
+    });
+  }
+
+  /// Storage with an endpoint of its own can be a service of the test, and stays as it is.
+  void redirect_storage(const std::string& name, bool is_written, SqlOptions& options) {
+    if (std::ranges::any_of(options, [](const auto& option) { return option.first.ends_with("endpoint"); })) return;
+    for (auto& [key, value] : options) {
+      const size_t scheme = value.find("://");
+      const bool holds_results = key == "warehouse" || (is_written && is_among(key, "path table-path"));
+      std::string path;
+      if (scheme != std::string::npos && is_among(value.substr(0, scheme), kObjectStoreSchemes))
+        path = value.substr(scheme + 3);
+      else if (holds_results && !mentions(value, "${WAVETANK_SHARED}"))
+        path = shared_sink_path(key, value);
+      if (path.empty()) continue;
+      path.erase(0, path.find_first_not_of('/'));
+      if (mentions("/" + path + "/", "/../")) refuse(escape::excerpt(key) + ": the path has `..`", "write it without");
+      value = fmt::format("{}{}", kRemoteFolder, path);
+      note_replaced(name, key, "now below WAVETANK_SHARED/remote");
+    }
+  }
+
+  /// Results on one node's own disk could not be judged, and the real folder would outlive the run.
+  std::string shared_sink_path(const std::string& key, const std::string& value) {
+    std::string path = flink_local_path(spec_, value);
+    // A REST catalog has a name there.
+    if (!path.starts_with('/')) return {};
+    if (flink_folder_kind(spec_, value) == imports::FolderKind::kShared) return path;
+    refuse(fmt::format("{}: the files do not show that all machines share the folder {}", escape::excerpt(key),
+                       escape::excerpt(path, 200)),
+           fmt::format("a test reads results only from shared storage; if it is shared, add --flink-shared-folder {} "
+                       "or name it in flink.shared_folders",
+                       escape::shell(escape::excerpt(path, 200))));
+    return {};
+  }
+
+  const FlinkSpec& spec_;
+  const imports::TextFile& script_ = spec_.files->script;
+  const std::vector<std::string> written_ = imports::written_tables(script_);
+  SqlJob job_;
+  std::set<std::string> created_;
+  std::string place_;  // of the current statement
+  int jobs_ = 0;
+  bool in_set_ = false;
+};
+
+}  // namespace
+
+SqlJob sql_job_of(const FlinkSpec& spec) { return spec.is_sql() ? SqlJobReader(spec).read() : SqlJob(); }
+
+}  // namespace wavetank::real

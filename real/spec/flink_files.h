@@ -1,0 +1,55 @@
+// FlinkFiles: what a Flink job's deployment and script hold besides settings, and where its folders are in a test.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "import/files/flink_application.h"
+#include "import/files/syntax.h"
+#include "real/spec/application.h"
+
+namespace wavetank::real {
+
+struct FlinkFiles {
+  imports::FlinkApplication deployment;
+  imports::TextFile script;  ///< without text for a jar
+  imports::Mounts folders;   ///< those of the deployment, overridden by `shared_folders` and `local_folders`
+};
+
+/// A setting that names a folder for checkpoints or recovery.
+struct FlinkFolderSetting {
+  const char* key;
+  const char* name;  ///< of its folder in a test
+};
+
+inline constexpr FlinkFolderSetting kFlinkFolderSettings[] = {
+    {"execution.checkpointing.dir", "checkpoints"},
+    {"state.checkpoints.dir", "checkpoints"},
+    {"state.backend.fs.checkpointdir", "checkpoints"},
+    {"execution.checkpointing.savepoint-dir", "savepoints"},
+    {"state.savepoints.dir", "savepoints"},
+    {"state.changelog.dstl.dfs.base-path", "changelog"},
+    {"dstl.dfs.base-path", "changelog"},
+    {"state.backend.forst.primary-dir", "forst"},
+    {"high-availability.storageDir", "high-availability"},
+    {"high-availability.zookeeper.storageDir", "high-availability"}};
+
+/// The path of a `file:` URI or of a location without a scheme; "" for any other.
+std::string flink_local_path(const FlinkSpec& spec, const std::string& location);
+/// Any file system but the local one is shared.
+imports::FolderKind flink_folder_kind(const FlinkSpec& spec, const std::string& location);
+/// Where a test keeps folders of this kind, with a slash at the end; "" if the kind is unknown.
+std::string flink_folder_root(imports::FolderKind kind);
+/// The advice for a folder of an unknown kind.
+std::string flink_folder_question(const std::string& path);
+
+/// Whether the cluster's settings have this key in place of a SQL script's SET.
+bool is_taken_from_sql(const std::string& key);
+
+/// A place such as "config.yaml:4" becomes the problem's file and line.
+scenarios::Problem flink_problem_at(const std::string& place, const std::string& message, const std::string& hint = {});
+
+/// The mistakes in the keys of the section `flink` that need no file to be seen.
+std::vector<SpecMistake> flink_key_mistakes(const FlinkSpec& spec);
+
+}  // namespace wavetank::real
