@@ -31,6 +31,7 @@ class FlinkMoments {
           {{"at-start", {}, "kill", {{"nodes", {"coordinator-1", "workers"}}}, std::max(kFlinkDowntime, lead_ / 2)}})
           .rank = kFirst;
     add_job_manager_faults();
+    if (spec_.flink.facts.local_folders) add_lost_disks();
     add_transaction_outage();
     if (subject_.profile.step("EndTxn") == nullptr && subject_.profile.step("Produce") != nullptr)
       add_unflushed_writes();
@@ -71,6 +72,14 @@ class FlinkMoments {
     frozen.lasting = std::max(spec_.flink.facts.heartbeat_timeout, kLeaderSession) + kFlinkDowntime;
     add({"coordinator", column::kPause}, kJobManager, "the JobManager is paused beyond the heartbeat timeout",
         {frozen});
+  }
+
+  /// A kill leaves a node's own disk, on which this job keeps what it needs to recover.
+  void add_lost_disks() {
+    for (const auto& [nodes, text] : {std::pair("workers", "the TaskManagers are lost with their disks"),
+                                      std::pair("coordinator-1", "the JobManager is lost with its disk")})
+      add({kAfterCheckpoint, "replace"}, "lost disks", text, {signal("lost", midway(), "replace", nodes)}).rank =
+          kFirst;
   }
 
   /// It joins the standard set, because it finds one of the most common mistakes.
