@@ -208,6 +208,10 @@ inline constexpr Pattern kNoHighAvailability{
     "no-high-availability", "A new JobManager did not know the job's checkpoints",
     "Set `high-availability.type` to `kubernetes` or `zookeeper`, with a `high-availability.storageDir`. If your "
     "platform adds that, add it to the tested configuration too."};
+inline constexpr Pattern kLocalCheckpoints{
+    "local-checkpoints", "The job's checkpoints were in a folder that only one node has",
+    "Keep checkpoints, savepoints and `high-availability.storageDir` on an object store, or on a volume that the "
+    "JobManager and all TaskManagers mount."};
 inline constexpr Pattern kRestartLoop{"restart-loop", "The Flink job keeps restarting",
                                       "Fix the exception. If it comes only after a restore, check `initializeState`, "
                                       "the serializers and the transient fields."};
@@ -246,6 +250,7 @@ inline constexpr Pattern kKnownPatterns[] = {kAtLeastOnceSink,
                                              kLateTransactionEnd,
                                              kLateRecords,
                                              kLatestOffset,
+                                             kLocalCheckpoints,
                                              kForgetfulService,
                                              kReplayBelowCommit,
                                              kNoAcks,

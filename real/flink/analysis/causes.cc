@@ -8,6 +8,7 @@
 #include <set>
 #include <utility>
 
+#include "env/text.h"
 #include "real/cause/known_patterns.h"
 #include "real/flink/analysis/events.h"
 #include "real/kafka/causes/patterns.h"
@@ -68,6 +69,8 @@ class FlinkCause {
       for (const scenarios::LogLine& line : log.lines)
         if (const size_t at = line.text.find("Cannot map checkpoint/savepoint state"); at != std::string::npos)
           return story_.say(fmt::format("{} logged: {}", log.node, line.text.substr(at))).as(kUnmappedState);
+    if (const std::string missing = missing_local_file(); !missing.empty())
+      return story_.say(missing).as(kLocalCheckpoints);
     const FlinkEvent* const failed = last_named(events_, "job.failed");
     const auto restarts = std::ranges::count_if(events_, [&](const FlinkEvent& each) {
       return each.name == "job.restarting" && each.at > record_.ending.healed;
@@ -88,6 +91,22 @@ class FlinkCause {
 
  private:
   Explanation end(const Trail& trail, const Pattern& pattern) { return story_.say(trail.consequence()).as(pattern); }
+
+  /// A sentence with the first file on a node's own disk that Flink did not find; "" if there is none.
+  std::string missing_local_file() const {
+    const auto is_local = [](const std::string& setting) { return mentions(setting, "now node:/"); };
+    if (std::ranges::none_of(record_.header.replaced_settings, is_local)) return {};
+    const auto names_missing_file = [](const std::string& text) {
+      return mentions_any(text, {"FileNotFoundException", "NoSuchFileException"}) &&
+             mentions_any(text, {"/checkpoints/", "/savepoints/", "/high-availability/", "/changelog/"});
+    };
+    for (const FlinkEvent& each : events_)
+      if (names_missing_file(each.detail)) return fmt::format("The restore failed with `{}`.", each.detail);
+    for (const scenarios::ProcessLog& log : record_.logs)
+      for (const scenarios::LogLine& line : log.lines)
+        if (names_missing_file(line.text)) return fmt::format("{} logged: {}", log.node, line.text);
+    return {};
+  }
 
   void tell_recovery() {
     using enum ProcessEvent::Kind;
