@@ -190,7 +190,7 @@ class FlinkControl final : public Output, private BuiltInServer {
                            pause_ms);
     // The search has a fault for local folders only if the settings show one.
     if (const std::string local = contents_of(folder_ / "local-folder"); !local.empty() && !facts_.local_folders)
-      wanted += " state.checkpoints.dir=file://" + local;
+      wanted += " " + local;
     if (slots > facts_.slots * facts_.taskmanagers) wanted += fmt::format(" taskmanager.numberOfTaskSlots={}", slots);
     if (!wanted.empty()) abandon(std::string(kCodeOverrides) + wanted);
   }

@@ -18,7 +18,7 @@ final class Redirection {
     String changes = "";
     if (Submission.field(StreamGraph.class, "checkpointStorage").get(graph) instanceof FileSystemCheckpointStorage storage
         && !isRedirected(storage.getCheckpointPath().toString())) {
-      String folder = rootFor(storage.getCheckpointPath()) + "checkpoints";
+      String folder = rootFor("state.checkpoints.dir", storage.getCheckpointPath()) + "checkpoints";
       graph.setCheckpointStorage(new FileSystemCheckpointStorage(folder));
       changes += " setCheckpointStorage=" + folder;
     }
@@ -26,7 +26,7 @@ final class Redirection {
         "execution.checkpointing.savepoint-dir", "state.savepoints.dir")) {
       String given = settings.getString(key, "store:");
       if (isRedirected(given)) continue;
-      String folder = rootFor(new Path(given)) + (key.contains("savepoint") ? "savepoints" : "checkpoints");
+      String folder = rootFor(key, new Path(given)) + (key.contains("savepoint") ? "savepoints" : "checkpoints");
       settings.setString(key, folder);
       changes += " " + key + "=" + folder;
     }
@@ -36,7 +36,7 @@ final class Redirection {
   private static boolean isRedirected(String folder) { return folder.startsWith("store:") || folder.startsWith("node:"); }
 
   /** The driver lists folders that end in a slash, each followed by its root, and inner ones after outer ones. */
-  private static String rootFor(Path folder) throws Exception {
+  private static String rootFor(String key, Path folder) throws Exception {
     URI uri = folder.toUri();
     if (uri.getScheme() != null && !uri.getScheme().equalsIgnoreCase("file")) return "store:/";
     String root = "";
@@ -47,7 +47,7 @@ final class Redirection {
       Launcher.refuse("The job's code keeps checkpoints in " + uri.getPath() + ", and its files do not show whether all "
           + "machines share that folder. Name it with --flink-shared-folder or --flink-local-folder, or in "
           + "flink.shared_folders or flink.local_folders.");
-    if (root.startsWith("node:")) Store.write("local-folder", uri.getRawPath());
+    if (root.startsWith("node:")) Store.write("local-folder", key + "=file://" + uri.getRawPath());
     return root;
   }
 }
