@@ -69,13 +69,16 @@ Result<Measurements> measurements_of(const real::Record& record, const std::stri
   const auto relative = [&](const std::filesystem::path& file) {
     return std::filesystem::proximate(file, std::filesystem::absolute(path, ignored).parent_path(), ignored).string();
   };
-  const std::string& config = spec.flink.config;
-  reports::JsonValue::Object members{
-      {"schema", {kMeasurementsSchema.name()}},
-      {"verdict", {verdict}},
-      {"scenario", {relative(record.header.path)}},
-      {"configuration", {config.empty() ? "" : relative(std::filesystem::path(spec.directory) / config)}},
-      {"properties", reports::as_json(properties)}};
+  const auto file_of_job = [&](const std::string& file) {
+    return file.empty() ? "" : relative(std::filesystem::path(spec.directory) / file);
+  };
+  reports::JsonValue::Object members{{"schema", {kMeasurementsSchema.name()}},
+                                     {"verdict", {verdict}},
+                                     {"scenario", {relative(record.header.path)}},
+                                     {"configuration", {file_of_job(spec.flink.config)}},
+                                     {"sql_script", {file_of_job(spec.flink.is_sql() ? spec.flink.job_file() : "")}},
+                                     {"deployment", {spec.flink.deployment}},
+                                     {"properties", reports::as_json(properties)}};
   std::ranges::move(*measured, std::back_inserter(members));
   return Measurements{{std::move(members)}, path};
 }

@@ -210,6 +210,15 @@ class TestedJobs(Importing):
         self.assertRegex(self.scenario, r"flink_set_in_job: .*execution.checkpointing.interval")
         self.assertNotIn("hunter2", self.scenario)
 
+    def test_the_options_of_the_tested_script_apply(self):
+        (self.folder / "job.sql").write_text("""SET 'execution.checkpointing.interval' = '7s';
+CREATE TABLE other (n INT) WITH ('connector' = 'kafka', 'sink.delivery-guarantee' = 'exactly-once');
+INSERT INTO other SELECT 1;
+""")
+        self.has(self.model(measurements(keyed_job(), [stream("counts")], sql_script="job.sql")),
+                 {"engine.checkpoint.interval": "7s read", "job.sinks.counts.mode": "plain measured",
+                  "job.sinks.other.mode": None})
+
     def test_mistakes_say_what_would_be_right(self):
         cyclic = measurements([source(), operator("a", "Source: orders", "b"), operator("b", "a")], [])
         old_record = str(FILES.parents[1] / "real/records/flink.record.jsonl.gz")
