@@ -2,7 +2,8 @@
 """`wavetank import flink` on what a test has left behind. Usage: import_tested_test.py BINARY CATALOGUE.
 
 Real tests wrote the files in tests/import/tested: `totals` is a SQL aggregation with an upsert-kafka sink, and
-`profiles` the job of tests/real/flink_chain after --measure-cost. Other shapes of jobs are written here.
+`profiles` a job of tests/real/flink_chain. Its `cost` has a few samples of an unfinished --measure-cost, and the test's
+own start-up times, both from a busy machine. Other shapes of jobs are written here.
 """
 
 import json
