@@ -80,10 +80,7 @@ def simulated_figures(run: dict) -> dict[str, float]:
 
 
 def real_figures(run: dict, record: Path) -> dict[str, float]:
-    """The recovery is Wavetank's own figure, and Flink's log divides it.
-
-    A task initialises its operators as it restores them. The model counts that time as part of the restart.
-    """
+    """The recovery is Wavetank's own figure, and Flink's log divides it."""
     figures = common_figures(run)
     with gzip.open(record, "rt") as lines:
         events = [json.loads(line)["event"] for line in lines if line.startswith('{"event"')]
