@@ -1,6 +1,8 @@
 // Source code is left out, because `password = read_password()` there would hide ordinary words.
 #include "real/record/configuration_files.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <filesystem>
 #include <fstream>
@@ -83,6 +85,16 @@ void add_secrets_of_script(const std::string& text, std::vector<scenarios::Secre
   }
 }
 
+/// Of each 'KEY' = 'VALUE'. Only credentials count, because the other values name topics, formats and columns.
+void add_secrets_of_sql(const std::string& text, std::vector<scenarios::Secret>& secrets) {
+  const std::vector<std::string> parts = words_of(text, "'");
+  for (size_t i = 0; i + 2 < parts.size(); ++i)
+    if (stripped(parts[i + 1]) == "=")
+      for (scenarios::Secret& secret :
+           scenarios::secrets_of_configuration("", fmt::format("{}={}", parts[i], parts[i + 2])))
+        if (secret.secrecy == scenarios::Secrecy::kCredential) secrets.push_back(std::move(secret));
+}
+
 }  // namespace
 
 std::vector<scenarios::Secret> secrets_of_configuration_files(const scenarios::Scenario& scenario,
@@ -97,6 +109,11 @@ std::vector<scenarios::Secret> secrets_of_configuration_files(const scenarios::S
   for (const scenarios::SecretValue& value : scenarios::possible_secret_values_in(root))
     add_files_named_in(value.node->text, folders, named);
   std::vector<scenarios::Secret> secrets;
+  for (const scenarios::Node::Entry& section : root.entries)
+    if (const scenarios::Node* const script = section.value.find("script");
+        script != nullptr && script->text.ends_with(".sql"))
+      for (const std::filesystem::path& folder : folders)
+        add_secrets_of_sql(small_text_file(folder / script->text), secrets);
   for (const std::filesystem::path& file : SecretFiles(named)) {
     const std::string text = small_text_file(file);
     if (!is_shell_script(file, text)) continue;
