@@ -115,7 +115,7 @@ class MainOptionsTest(unittest.TestCase):
         show = "history show --db history.sqlite"
         self.assertGreater(len(self.wavetank(show)), len(self.wavetank(f"{show} --noise-floor 100%")))
 
-    def test_a_flink_job_must_be_a_jar(self):
+    def test_a_flink_job_must_be_a_jar_or_a_script(self):
         (self.folder / "orders.jsonl").write_text('{"id": 1}\n')
         self.assertIn("as a jar", self.wavetank("test --input orders=orders.jsonl --flink job.yaml", code=2))
 

@@ -81,19 +81,21 @@ TEST_F(FlinkJob, timers_stay_and_every_other_change_is_named) {
   const FlinkSpec& job = read("config.yaml",
                               "heartbeat.timeout: 3 min\nstate.checkpoints.dir: s3://key@shop\nio.tmp.dirs: /data\n"
                               "parallelism.default: 64\nhigh-availability.type: kubernetes\n");
-  const FlinkClusterSettings settings = flink_cluster_settings(job, job.facts);
+  const FlinkClusterSettings settings = flink_cluster_settings(job, job.facts, "2.1.1");
   EXPECT_EQ(settings.values.at("heartbeat.timeout"), "3 min");
   EXPECT_EQ(settings.replaced,
             (std::vector<std::string>{
-                "execution.checkpointing.data-inline-threshold (now 0b)", "high-availability.type (now zookeeper)",
+                "execution.checkpointing.data-inline-threshold (now 0b)",
+                "high-availability.storageDir (now store:/high-availability)", "high-availability.type (now zookeeper)",
                 "io.tmp.dirs", "parallelism.default (now 4)", "resourcemanager.standalone.start-up-time (now 1 d)",
                 "state.checkpoints.dir (now store:/checkpoints)", "taskmanager.numberOfTaskSlots (now 2)"}));
 }
 
 TEST_F(FlinkJob, a_manifest_of_the_operator_gives_its_configuration_and_parallelism) {
-  const FlinkFacts facts =
-      read("a.yaml", "apiVersion: v1\nspec: {flinkConfiguration: {heartbeat.timeout: 9s}, job: {parallelism: 3}}\n")
-          .facts;
+  const FlinkFacts facts = read("a.yaml",
+                                "kind: FlinkDeployment\nmetadata: {name: a}\n"
+                                "spec: {flinkConfiguration: {heartbeat.timeout: 9s}, job: {parallelism: 3}}\n")
+                               .facts;
   EXPECT_EQ(std::pair(facts.heartbeat_timeout, facts.parallelism), std::pair(9_s, 3U));
 }
 
