@@ -76,10 +76,12 @@ class FlinkMoments {
 
   /// A kill leaves a node's own disk, on which this job keeps what it needs to recover.
   void add_lost_disks() {
-    for (const auto& [nodes, text] : {std::pair("workers", "the TaskManagers are lost with their disks"),
-                                      std::pair("coordinator-1", "the JobManager is lost with its disk")})
-      add({kAfterCheckpoint, "replace"}, "lost disks", text, {signal("lost", midway(), "replace", nodes)}).rank =
-          kFirst;
+    add({kAfterCheckpoint, "replace"}, "lost disks", "the TaskManagers are lost with their disks",
+        {signal("lost", midway(), "replace", "workers")})
+        .rank = kFirst;
+    add({"recovery data", "replace"}, "lost disks", "the JobManager is lost with its disk",
+        {signal("lost", midway(), "replace", "coordinator-1")})
+        .rank = kFirst;
   }
 
   /// It joins the standard set, because it finds one of the most common mistakes.
