@@ -9,7 +9,9 @@
 
 #include "cli/build.h"
 #include "cli/commands.h"
+#include "cli/output.h"
 #include "env/escape.h"
+#include "program/import_measurements.h"
 #include "program/real_search.h"
 #include "real/application/duplicated_input.h"
 #include "real/application/known_failures.h"
@@ -44,7 +46,7 @@ class ApplicationTest {
   ~ApplicationTest() { runs_.on_reproducer(nullptr); }
 
   /// Fails if a record or the reference cannot be read, or `keep` fails.
-  Result<scenarios::SuiteResult> run(const KeepScenario& keep, std::string& remark) {
+  Result<scenarios::SuiteResult> run(const KeepScenario& keep, std::string& remark, std::string& next_step) {
     if (const Result<void> prepared = prepare(); !prepared) return tl::unexpected(prepared.error());
     Result<real::FaultFreeOutcome> made = real::run_without_faults(scenario_, fault_free_settings(), *keeper_);
     if (!made) return tl::unexpected(made.error());
@@ -60,7 +62,11 @@ class ApplicationTest {
     }
     scenario_ = fault_free_.scenario;
     for (scenarios::RunResult& run : fault_free_.suite.runs) run.command = origin();
-    return fault_free_.remark.empty() ? inject_faults(fault_free_.suite, remark) : fault_free_.suite;
+    Result<scenarios::SuiteResult> suite =
+        fault_free_.remark.empty() ? inject_faults(fault_free_.suite, remark) : fault_free_.suite;
+    if (suite && fault_free_.remark.empty() && request_.command != Command::kReplay)
+      next_step += leave_measurements(scenario_, fault_free_.records.steady.front(), *suite);
+    return suite;
   }
 
  private:
@@ -213,6 +219,7 @@ int test_scenarios(const Request& request, const std::vector<scenarios::Scenario
   std::optional<scenarios::SuiteResult> whole;
   size_t number = 0;
   std::string remark;
+  std::string next_step;
   bool by_reference = false;
   for (const scenarios::Scenario& scenario : scenarios) {
     const bool application = real::application_of(scenario) != nullptr;
@@ -225,14 +232,16 @@ int test_scenarios(const Request& request, const std::vector<scenarios::Scenario
     runs.use_learning({});
     Result<scenarios::SuiteResult> part =
         application || request.real.testing
-            ? ApplicationTest(own, scenario, ++number, runs).run(keep, remark)
+            ? ApplicationTest(own, scenario, ++number, runs).run(keep, remark, next_step)
             : runs.run({.scenarios = {scenario}, .seeds = own.seeds, .max_fail = own.max_fail});
     if (!part) return real_failure(part.error());
     whole = whole ? scenarios::joined(std::move(*whole), std::move(*part)) : std::move(*part);
     if (const int code = scenarios::exit_code(*whole); code == kInterrupted || code == kUsageError) break;
   }
-  return runs.report(std::move(whole).value_or(scenarios::SuiteResult()),
-                     remark + std::string(by_reference ? kReferenceNote : ""));
+  const int code = runs.report(std::move(whole).value_or(scenarios::SuiteResult()),
+                               remark + std::string(by_reference ? kReferenceNote : ""));
+  if (code == kHeld && !next_step.empty()) say(next_step);
+  return code;
 }
 
 }  // namespace wavetank::cli
