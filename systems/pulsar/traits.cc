@@ -45,7 +45,8 @@ const systems::Traits& system_traits() {
       .setting_effects = &setting_effects(),
       .fidelity = {{.model = "pulsar",
                     .version = "Pulsar 4.0.7, standalone",
-                    .situations = "a kill, a pause and a partition of the server, a kill and a pause of the consumer",
+                    .situations =
+                        "1 server kill, 1 server pause, 1 server partition, 1 consumer kill, 1 consumer pause",
                     .fitted = "start-up times",
                     .not_compared = "failovers of brokers and bookies, ZooKeeper, deduplication, disk faults",
                     .measured = "kill:consumer pause:consumer"}},

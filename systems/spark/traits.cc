@@ -154,7 +154,7 @@ const systems::Traits& system_traits() {
       .setting_effects = &setting_effects(),
       .fidelity = {{.model = "spark",
                     .version = "Spark 4.0.0 and 4.0.5",
-                    .situations = "4 driver kills, 1 driver pause, and a kill, a pause and a partition of the broker",
+                    .situations = "4 driver kills, 1 driver pause, 1 broker kill, 1 broker pause, 1 broker partition",
                     .fitted = "start-up times, batch durations",
                     .not_compared = "executor loss, faults between executors, disk faults",
                     // A duplicate needs no measurement, because TCP discards it.

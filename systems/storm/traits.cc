@@ -128,7 +128,7 @@ const systems::Traits& system_traits() {
       .setting_effects = &setting_effects(),
       .fidelity = {{.model = "storm",
                     .version = "Storm 2.8.0 and 2.8.2",
-                    .situations = "2 worker kills, 1 worker pause, and a kill, a pause and a partition of the broker",
+                    .situations = "2 worker kills, 1 worker pause, 1 broker kill, 1 broker pause, 1 broker partition",
                     .fitted = "the worker's downtime",
                     .not_compared = "windows, state, reassignment by Nimbus, faults between workers, disk faults",
                     .measured = "kill:worker"}},

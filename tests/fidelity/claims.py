@@ -17,6 +17,11 @@ HERE = pathlib.Path(__file__).resolve().parent
 Situations = collections.Counter[str]
 CELERY_FAULTS = {"kill": "worker kill", "kill_child": "child process kill", "pause": "worker pause",
                  "stop": "broker restart", "redis_kill": "Redis worker kill", "partition": "producer partition"}
+CHOSEN = "plans/systems.py"
+# The situations of its plans that the claims call by another name.
+CHOSEN_NAMES = {("celery", "rabbit kill"): "broker restart", ("celery", "rabbit pause"): "broker pause",
+                ("spark", "worker kill"): "driver kill", ("spark", "worker pause"): "driver pause",
+                **{("pulsar", f"pulsar {kind}"): f"server {kind}" for kind in ("kill", "pause", "partition")}}
 
 
 def rows(name: str) -> list[dict[str, str]]:
@@ -28,6 +33,16 @@ def fault_of(scenario: str) -> str:
     """The one fault of a scenario in this folder: "worker kill"."""
     ((kind, nodes),) = re.findall(r"\b(kill|pause): ([a-z-]+)", (HERE / f"{scenario}.yaml").read_text())
     return f"{'worker' if nodes == 'owner-of' else nodes.rstrip('-s')} {kind}"
+
+
+def chosen_plans() -> dict[str, Situations]:
+    """The runs of CHOSEN, for each system. A summary reads "celery, safe settings: kill rabbit, 10 s"."""
+    runs = collections.defaultdict(Situations)
+    for row in map(json.loads, (HERE / "plans/measured/systems.jsonl").read_text().splitlines()):
+        system, kind, node = re.match(r"(\w+).*: (\w+) (\w+),", row["summary"]).groups()
+        situation = f"{node} {kind}"
+        runs[system][CHOSEN_NAMES.get((system, situation), situation)] += 1
+    return runs
 
 
 def recorded() -> dict[str, tuple[list[str], Situations]]:
@@ -46,6 +61,7 @@ def recorded() -> dict[str, tuple[list[str], Situations]]:
     for row in map(json.loads, (HERE / "plans/measured/flink-production.jsonl").read_text().splitlines()):
         network_fault = "worker partition" if "partition" in row["scenario"]["faults"][0] else "delay"
         flink[network_fault if "slowest_s" in row["real"] else "drawn plan"] += 1
+    chosen = chosen_plans()
     return {
         "flink-2": (["fidelity.py", "catch_up.py", "plans/production.py"], flink + plans["flink"]),
         "kafka-consumer": (["plans/measure.py"], plans["librdkafka"] + plans["java"]),
@@ -54,9 +70,12 @@ def recorded() -> dict[str, tuple[list[str], Situations]]:
         "kafka-streams": (["streams.py"],
                           Situations({"instance kill": len(rows("streams.csv"))}) + plans["kafka-streams"]),
         "kafka": (["kafka.py"], Situations(f"broker {row['fault']}" for row in rows("kafka.csv"))),
-        "spark": (["spark.py"], Situations({"driver kill": len({row["kill"] for row in rows("spark.csv")})})),
-        "storm": (["storm.py"], Situations(fault_of(f"storm/{row['scenario']}") for row in rows("storm.csv"))),
-        "celery": (["celery/compare.py"], celery),
+        "spark": (["spark.py", CHOSEN],
+                  Situations({"driver kill": len({row["kill"] for row in rows("spark.csv")})}) + chosen["spark"]),
+        "storm": (["storm.py", CHOSEN],
+                  Situations(fault_of(f"storm/{row['scenario']}") for row in rows("storm.csv")) + chosen["storm"]),
+        "pulsar": ([CHOSEN], chosen["pulsar"]),
+        "celery": (["celery/compare.py", CHOSEN], celery + chosen["celery"]),
     }
 
 
@@ -81,7 +100,7 @@ def mistakes(program: str) -> list[str]:
         if situations != runs:
             found.append(f"{model}: claims {dict(situations)}, but the records have {dict(runs)}")
         sources = " ".join((HERE / script).read_text() for script in scripts).split()
-        found += [f"{model}: {scripts} do not name {product}" for product in version.split(" on ")
+        found += [f"{model}: {scripts} do not name {product}" for product in re.split(" on | and ", version)
                   if f" {product}" not in " ".join(sources)]
         found += [f"{model}: ./dev does not run {script}" for script in scripts
                   if f"{(HERE / script).resolve().relative_to(root)} " not in dev]

@@ -4,6 +4,8 @@ It prints the lost and the duplicated results and the recovery time, for each ke
 needs none of the systems. --measure first runs the plans that are not kept yet; other load on the machine does not
 change their figures. Exits with 4 if a plan is not measured, or differs by more than its known gaps,
 and with 1 if one cannot be run.
+
+The kept runs are of Celery 5.7.0, Storm 2.8.2, Spark 4.0.5 and Pulsar 4.0.7, standalone.
 """
 import argparse
 import gzip
