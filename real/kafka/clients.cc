@@ -3,10 +3,14 @@
 
 #include <fmt/format.h>
 #include <librdkafka/rdkafka.h>
+#include <sys/socket.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <array>
 #include <memory>
+#include <mutex>
+#include <set>
 #include <span>
 #include <tuple>
 
@@ -37,7 +41,38 @@ ClientProperties with_rare_refresh(const std::string& servers, ClientProperties 
   return properties;
 }
 
-rd_kafka_t* make_kafka_client(rd_kafka_type_t type, const std::string& servers, ClientProperties properties) {
+/// The sockets of one client, which librdkafka's threads open and close.
+class ClientSockets {
+ public:
+  void track(rd_kafka_conf_t* configuration) {
+    rd_kafka_conf_set_opaque(configuration, this);
+    rd_kafka_conf_set_socket_cb(configuration, [](int domain, int type, int protocol, void* opaque) {
+      auto& sockets = *static_cast<ClientSockets*>(opaque);
+      const std::scoped_lock lock(sockets.mutex_);
+      const int descriptor = ::socket(domain, type | SOCK_CLOEXEC, protocol);
+      if (descriptor >= 0) sockets.open_.insert(descriptor);
+      return descriptor;
+    });
+    rd_kafka_conf_set_closesocket_cb(configuration, [](int descriptor, void* opaque) {
+      auto& sockets = *static_cast<ClientSockets*>(opaque);
+      const std::scoped_lock lock(sockets.mutex_);
+      sockets.open_.erase(descriptor);
+      return ::close(descriptor);
+    });
+  }
+
+  void shut_down() {
+    const std::scoped_lock lock(mutex_);
+    for (const int descriptor : open_) ::shutdown(descriptor, SHUT_RDWR);
+  }
+
+ private:
+  std::mutex mutex_;
+  std::set<int> open_;
+};
+
+rd_kafka_t* make_kafka_client(rd_kafka_type_t type, const std::string& servers, ClientProperties properties,
+                              ClientSockets* sockets = nullptr) {
   properties.insert({{"bootstrap.servers", servers},
                      {"client.id", "wavetank"},
                      {"log_level", "0"},
@@ -47,6 +82,7 @@ rd_kafka_t* make_kafka_client(rd_kafka_type_t type, const std::string& servers, 
                      {"socket.nagle.disable", "true"}});
   rd_kafka_conf_t* const configuration = rd_kafka_conf_new();
   if (type == RD_KAFKA_PRODUCER) rd_kafka_conf_set_events(configuration, RD_KAFKA_EVENT_DR);
+  if (sockets != nullptr) sockets->track(configuration);
   std::array<char, 512> error{};
   for (const auto& [key, value] : properties)
     if (rd_kafka_conf_set(configuration, key.c_str(), value.c_str(), error.data(), error.size()) != RD_KAFKA_CONF_OK)
@@ -296,10 +332,12 @@ class KafkaFollower final : public Follower {
 
   void follow(const TopicPartition& partition) override;
   void poll(bool with_content, const Receive& receive) override;
+  void reconnect() override { sockets_->shut_down(); }
   const std::map<TopicPartition, PartitionState>& positions() const override { return positions_; }
 
  private:
   Loop& loop_;
+  ClientSockets* sockets_ = new ClientSockets;  // never freed, because the client's threads run until the process ends
   rd_kafka_t* client_;
   rd_kafka_queue_t* records_;
   std::map<TopicPartition, PartitionState> positions_;
@@ -312,7 +350,8 @@ KafkaFollower::KafkaFollower(Loop& loop, const std::string& servers)
                                                             {"fetch.error.backoff.ms", "100"},
                                                             {"fetch.wait.max.ms", "250"},
                                                             {"enable.partition.eof", "true"},
-                                                            {"auto.offset.reset", "earliest"}}))),
+                                                            {"auto.offset.reset", "earliest"}}),
+                                sockets_)),
       records_(waking(loop, rd_kafka_queue_new(client_))) {}
 
 void KafkaFollower::follow(const TopicPartition& partition) {

@@ -22,8 +22,12 @@ std::map<std::pair<int32_t, int64_t>, Time> batch_times(const Record& record, co
 
 }  // namespace
 
-Topics::Topics(Site& site, const Experiment& experiment) : site_(site), experiment_(experiment) {
-  site.world.network.within(site.setup.roster.nodes_of("console").at(0),
+Topics::Topics(Site& site, const Experiment& experiment)
+    : site_(site),
+      experiment_(experiment),
+      console_(site.setup.roster.nodes_of("console").at(0)),
+      brokers_(site.setup.roster.nodes_of("broker")) {
+  site.world.network.within(console_,
                             [&] { follower_ = site.world.broker.follower(site.servers->direct_addresses()); });
   for (const TopicSetup& topic : site.setup.topics)
     for (uint32_t partition = 0; partition < topic.partitions; ++partition)
@@ -41,7 +45,17 @@ void Topics::discover() {
     for (const TopicPartition& partition : activity.partitions_in(group.ever_assigned)) follower_->follow(partition);
 }
 
+/// The wait for the consumer's own retransmissions would otherwise count towards the application's recovery.
+void Topics::reconnect_after_partition() {
+  size_t cuts = 0;
+  for (const NodeId broker : brokers_)
+    if (site_.cluster.is_cut(console_, broker) || site_.cluster.is_cut(broker, console_)) ++cuts;
+  if (cuts < cut_brokers_) follower_->reconnect();
+  cut_brokers_ = cuts;
+}
+
 void Topics::poll() {
+  reconnect_after_partition();
   const Time now = site_.now();
   if (now >= next_discovery_ || site_.activity().written().size() != known_written_) discover();
   follower_->poll(keeps_records_, [&](const TopicPartition& partition, StoredRecord record) {

@@ -30,11 +30,15 @@ class Topics final : public Output {
 
  private:
   void discover();
+  void reconnect_after_partition();
   std::vector<Stream> empty_streams() const;
   void add_times(Stream& stream) const;
 
   Site& site_;
   const Experiment& experiment_;
+  NodeId console_;
+  std::vector<NodeId> brokers_;
+  size_t cut_brokers_ = 0;  // that the consumer cannot reach
   std::unique_ptr<Follower> follower_;
   std::set<std::string> outputs_;
   std::map<TopicPartition, std::map<int64_t, Time>> seen_;  // by offset

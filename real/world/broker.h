@@ -102,6 +102,8 @@ class Follower {
   virtual void follow(const TopicPartition& partition) = 0;
   /// Calls `receive` with each new record, which has its key, value and headers only `with_content`. Does not wait.
   virtual void poll(bool with_content, const Receive& receive) = 0;
+  /// Breaks its connections, so that it opens new ones at once and does not wait for TCP's next retransmission.
+  virtual void reconnect() {}
   /// With `read` and `data_end`.
   virtual const std::map<TopicPartition, PartitionState>& positions() const = 0;
 };
