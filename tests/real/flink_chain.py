@@ -1,8 +1,9 @@
 """Checks `test`, `import flink` and `tune` against a real Flink. It measures wall time, so it needs idle cores.
 
 Each job is learnt from a small test and its --measure-cost. The model then predicts a large run, in which the only
-TaskManager is killed in the middle of a checkpoint cycle. Nothing is fitted on that run: its rate is the one at which
-the measured cost keeps the busiest task 45 % busy, and it has as many keys as that rate reaches in --fill seconds.
+TaskManager is killed several times, in the middle of a checkpoint cycle. Nothing is fitted on that run: its rate is
+the one at which the measured cost keeps the busiest task 45 % busy, and it has as many keys as that rate reaches in
+--fill seconds.
 
 profiles   DataStream, state on the heap, a transactional sink
 payments   DataStream, a filter, RocksDB with incremental checkpoints, an at-least-once sink
@@ -63,33 +64,52 @@ def kill(since_s: int, after_s: float, nodes: str) -> dict:
             "kill": nodes, "restart_after": "1s"}
 
 
-def common_figures(run: dict) -> dict[str, float]:
-    episodes, gap = run["episodes"], run["consumer"]["longest_gap"]
-    if not episodes or gap["censored"] or any(each["censored"] for each in episodes):
-        raise NotMeasured(f"seed {run['seed']} has no finished recovery")
-    return {"recovery": max(each["ended_ns"] - each["began_ns"] for each in episodes) / 1e9,
-            "output gap": gap["length_ns"] / 1e9}
+def recoveries(run: dict) -> list[float]:
+    if not run["episodes"] or any(each["censored"] for each in [*run["episodes"], run["consumer"]["longest_gap"]]):
+        raise NotMeasured(f"seed {run['seed']} has an unfinished recovery, or none")
+    return [(each["ended_ns"] - each["began_ns"]) / 1e9 for each in run["episodes"]]
 
 
 def simulated_figures(run: dict) -> dict[str, float]:
-    figures = common_figures(run)
+    figures = {"recovery": max(recoveries(run)), "output gap": run["consumer"]["longest_gap"]["length_ns"] / 1e9}
     phases = max(run["episodes"], key=lambda each: each["ended_ns"] - each["began_ns"])["phases"]
     parts = (("detect",), ("elect", "restart", "wait_for_slots"), ("restore",), ("replay", "catch_up"))
     lengths = [sum(phases[f"{each}_ns"] for each in part) / 1e9 for part in parts]
     return figures | dict(zip(PHASES, lengths, strict=True))
 
 
-def real_figures(run: dict, record: Path) -> dict[str, float]:
-    """The recovery is Wavetank's own figure, and Flink's log divides it."""
-    figures = common_figures(run)
-    with gzip.open(record, "rt") as lines:
-        events = [json.loads(line)["event"] for line in lines if line.startswith('{"event"')]
-    marks = [next(each["at_ns"] for each in events if each["kind"] == "ended" and each["at_ns"] > 0)]
-    for names in (("task.failed", "worker.lost", "job.restarting"), ("task.restoring",), ("job.running",)):
-        marks.append(next(each["at_ns"] for each in events
-                          if each["at_ns"] >= marks[-1] and each["text"].startswith(names)))
-    lengths = [(end - start) / 1e9 for start, end in itertools.pairwise(marks)]
-    return figures | dict(zip(PHASES, [*lengths, figures["recovery"] - sum(lengths)], strict=True))
+def read_record(path: Path) -> tuple[list[dict], list[int]]:
+    """The events, and the times at which a consumer saw the run's own results."""
+    events, seen_ns, is_result = [], [], False
+    with gzip.open(path, "rt") as lines:
+        for line in lines:
+            if line.startswith('{"event"'):
+                events.append(json.loads(line)["event"])
+            elif line.startswith('{"stream"'):
+                stream = json.loads(line)["stream"]
+                is_result = stream["name"] == "results" and stream["reference"] == 0
+            elif is_result and line.startswith('{"record"'):
+                seen_ns.append(json.loads(line)["record"]["seen_ns"])
+    return events, sorted(seen_ns)
+
+
+def real_figures(run: dict) -> list[dict[str, float]]:
+    """For each kill. The recovery is Wavetank's own figure, and Flink's log divides it."""
+    events, seen_ns = read_record(Path(run["real"]["record"]))
+    kills_ns = [each["at_ns"] for each in events if each["kind"] == "ended" and each["at_ns"] > 0][:len(run["ledger"])]
+    if len(recoveries(run)) != len(kills_ns):
+        raise NotMeasured(f"{len(kills_ns)} kills have {len(run['episodes'])} recoveries")
+    figures = []
+    for recovery, (killed_ns, next_ns) in zip(recoveries(run), itertools.pairwise([*kills_ns, math.inf]), strict=True):
+        marks = [killed_ns]
+        for names in (("task.failed", "worker.lost", "job.restarting"), ("task.restoring",), ("job.running",)):
+            marks.append(next(each["at_ns"] for each in events
+                              if each["at_ns"] >= marks[-1] and each["text"].startswith(names)))
+        lengths = [(end - start) / 1e9 for start, end in itertools.pairwise(marks)]
+        gap_ns = max(end - start for start, end in itertools.pairwise(seen_ns) if killed_ns < end <= next_ns)
+        figures.append({"recovery": recovery, "output gap": gap_ns / 1e9}
+                       | dict(zip(PHASES, [*lengths, recovery - sum(lengths)], strict=True)))
+    return figures
 
 
 def medians(runs: list[dict[str, float]]) -> dict[str, float]:
@@ -121,7 +141,7 @@ class Job:
         if times["status"] not in statuses or INTERRUPTED.is_set():
             raise NotMeasured(f"exit code {times['status']}; see {folder}/report.txt")
 
-    def write_test(self, folder: Path, interval_s: float, orders: dict, fault: dict, env: list[str]) -> Path:
+    def write_test(self, folder: Path, interval_s: float, orders: dict, faults: list[dict], env: list[str]) -> Path:
         keys, settings = JOBS[self.name]
         settings = CONFIGURATION | settings | {"execution.checkpointing.interval": f"{interval_s * 1000:.0f}ms"}
         (folder / "config.yaml").write_text("".join(f"{key}: {value}\n" for key, value in settings.items()))
@@ -131,15 +151,15 @@ class Job:
             flink["jar"] = str(self.options.output / "jobs.jar")
         scenario = {"version": 1, "name": self.name, "system": "application", "flink": flink,
                     "inputs": {"orders": {"file": "orders.jsonl", "partitions": 1, "unique": "id"} | orders},
-                    "outputs": {"results": {"partitions": 1}}, "faults": [fault], "ready_within": "5min",
+                    "outputs": {"results": {"partitions": 1}}, "faults": faults, "ready_within": "5min",
                     "expect": {"converge_within": "5min"}}
         (folder / "test.yaml").write_text("".join(f"{key}: {json.dumps(value)}\n" for key, value in scenario.items()))
         return folder / "test.yaml"
 
     def small_test(self, folder: Path) -> str:
         write_orders(folder / "orders.jsonl", 200, 20)
-        test = self.write_test(folder, INTERVAL_S, {"rate": "8/s"}, kill(5, INTERVAL_S / 2, "worker-1"), [])
-        self.wavetank(folder, "test", test, "--wall-time", "--jobs", 1, "--failures", folder)
+        test = self.write_test(folder, INTERVAL_S, {"rate": "8/s"}, [kill(5, INTERVAL_S / 2, "worker-1")], [])
+        self.wavetank(folder, "test", test, "--wall-time", "--jobs", 2, "--failures", folder)
         return str(test)
 
     def import_model(self, folder: Path, rate: int, *arguments: str) -> dict:
@@ -175,18 +195,19 @@ class Job:
 
     def kill_really(self, interval_s: float, after_s: float, kills: int) -> list[dict[str, float]]:
         model, predicted = self.model(), self.predict(interval_s, after_s)
-        # A checkpoint with the whole state precedes the kill, and the input outlasts the predicted recovery by far.
-        since_s = self.options.fill + math.ceil(interval_s)
-        seconds = since_s + interval_s + after_s + 1.5 * max(predicted["recovery"], predicted["output gap"]) + 10
+        # A checkpoint with the whole state precedes the first kill, and each kill follows the last recovery by far.
+        first_s = self.options.fill + math.ceil(interval_s)
+        period_s = math.ceil(interval_s + after_s + 1.5 * max(predicted["recovery"], predicted["output gap"]))
 
         def run(folder: Path) -> list[dict[str, float]]:
-            write_orders(folder / "orders.jsonl", math.ceil(seconds * model["rate"]), model["keys"])
-            test = self.write_test(folder, interval_s, {"rate": f"{model['rate']}/s"},
-                                   kill(since_s, after_s, "worker-1"), [PRODUCTION_JVM])
-            self.wavetank(folder, "test", test, "--wall-time", "--jobs", 1, "--seeds", kills, "--failures", folder,
+            write_orders(folder / "orders.jsonl", (first_s + kills * period_s) * model["rate"], model["keys"])
+            faults = [kill(first_s + each * period_s, after_s, "worker-1") for each in range(kills)]
+            test = self.write_test(folder, interval_s, {"rate": f"{model['rate']}/s"}, faults, [PRODUCTION_JVM])
+            # The two fault-free runs share the cores. The run with the kills follows, and has them to itself.
+            self.wavetank(folder, "test", test, "--wall-time", "--jobs", 2, "--failures", folder,
                           "--keep", folder / "keep", "--json", folder / "results.json")
-            runs = [each for each in json.loads((folder / "results.json").read_text())["runs"] if each["ledger"]]
-            figures = [real_figures(each, Path(each["real"]["record"])) for each in runs]
+            (killed,) = [each for each in json.loads((folder / "results.json").read_text())["runs"] if each["ledger"]]
+            figures = real_figures(killed)
             for data in (folder / "keep").glob("*/*/"):  # the topics and the checkpoints take gigabytes
                 if data.is_dir():
                     shutil.rmtree(data)
