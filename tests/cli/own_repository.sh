@@ -1,6 +1,6 @@
-# Does in a repository of its own what docs/ci.md says, by the lines that stand there: tests/cli/own_repository.sh PROGRAM.
+# Does in a repository of its own what docs/model/ci.md says, by the lines that stand there: tests/cli/own_repository.sh PROGRAM.
 set -eu
-page=$(readlink -f "$(dirname "$0")/../../docs/ci.md")
+page=$(readlink -f "$(dirname "$0")/../../docs/model/ci.md")
 PATH=$(dirname "$(readlink -f "$1")"):$PATH
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
@@ -17,7 +17,7 @@ build() {
   git_quietly clone --depth 1 --branch "$1" "file://$folder/team" clone
   cd clone
   sed -n 's/^    - \(git .*\)/\1/p' "$page" >lines
-  [[ $(wc -l <lines) == 2 ]] || fail "ci.md has other lines for git"
+  [[ $(wc -l <lines) == 2 ]] || fail "model/ci.md has other lines for git"
   sh -e lines >/dev/null 2>&1 || fail "the lines for git fail: $(sh -e lines 2>&1)"
   status=0
   sh wavetank/check.sh >log 2>&1 || status=$?

@@ -90,7 +90,7 @@ def check_released_program(folder: Path) -> None:
 def check_tutorial(folder: Path) -> None:
     """Follows the page: writes its files, applies its patch, runs its commands and compares their output."""
     folder.mkdir()
-    page = (ROOT / "docs/tutorial.md").read_text()
+    page = (ROOT / "docs/library-tutorial.md").read_text()
     blocks = re.findall(r"^<!-- ([a-z ]+): ([^\n]*) -->\n```(\w+)\n(.*?)^```$", page, re.M | re.S)
     assert len(blocks) == page.count("\n```\n"), "a block of the tutorial has no comment that says what it is"
     assert sum(text.count("\n") for _, _, language, text in blocks if language == "cpp") < 150

@@ -16,7 +16,8 @@ namespace {
 
 TEST(Manual, the_reference_has_every_key_of_an_application) {
   std::string text = fmt::format(
-      "{}\nThe keys of `system: application`, which [`wavetank test`](test.md) runs. `faults` and `expect` are as "
+      "{}\nThe keys of `system: application`, which [`wavetank test`](test/application.md) runs. `faults` and `expect` "
+      "are as "
       "above.\n\n| key | value | default | description |\n|---|---|---|---|\n",
       systems::kApplicationsHeading);
   for (const scenarios::Field& field : scenarios::all_fields({&application_kind(), 1}))
@@ -34,12 +35,13 @@ TEST(Manual, the_reference_has_every_key_of_an_application) {
 
 TEST(Manual, the_checks_page_has_every_check_and_cause_of_an_application) {
   std::string text = fmt::format(
-      "{}\n[`wavetank test`](test.md) checks an application from outside.\n\n| Check | Invariant |\n|---|---|\n",
+      "{}\n[`wavetank test`](test/application.md) checks an application from outside.\n\n| Check | Invariant "
+      "|\n|---|---|\n",
       systems::kApplicationsHeading);
   for (const ApplicationCheck& check : application_checks())
     text += fmt::format("| `{}` | {} |\n", check.name, check.description);
   text +=
-      "\n### Causes\n\nA failed real run names the [cause](real-search.md#the-cause) that its requests prove, or else "
+      "\n### Causes\n\nA failed real run names the [cause](test/causes.md) that its requests prove, or else "
       "`unknown`. Some causes have several forms.\n\n| Cause | What happened | Usual cure |\n|---|---|---|\n";
   for (const Pattern& each : kKnownPatterns) {
     text += fmt::format("| `{}` | {}. | {} |\n", each.name, each.title, each.cure);

@@ -61,11 +61,11 @@ std::string differences_section(std::span<const SystemKind> systems) {
 std::string reference_page(std::span<const SystemKind> systems) {
   std::string page =
       "# Scenario reference\n\n"
-      "Every key of a scenario file. This page is generated; [Scenarios](scenarios.md) is the introduction, and\n"
+      "Every key of a scenario file. This page is generated; [Scenarios](model/scenarios.md) is the introduction, and\n"
       "[Checks](checks.md) lists the invariants. `wavetank explain KEY` shows one entry, and `wavetank schema` prints\n"
       "the keys as a JSON Schema. Units are mandatory; a duration can combine several, as in `4m30s`. The defaults "
       "are\n"
-      "those of `engine.profile: wavetank`; [Model](model.md) lists the values of the Flink profiles.\n";
+      "those of `engine.profile: wavetank`; [Model](model/systems/flink.md) lists the values of the Flink profiles.\n";
   const std::vector<Field> fields = all_fields(systems);
   page += common_keys_section(common_fields(systems, fields));
   std::string section;
