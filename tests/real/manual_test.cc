@@ -17,8 +17,7 @@ namespace {
 TEST(Manual, the_reference_has_every_key_of_an_application) {
   std::string text = fmt::format(
       "{}\nThe keys of `system: application`, which [`wavetank test`](test/application.md) runs. `faults` and `expect` "
-      "are as "
-      "above.\n\n| key | value | default | description |\n|---|---|---|---|\n",
+      "are as above.\n\n| key | value | default | description |\n|---|---|---|---|\n",
       systems::kApplicationsHeading);
   for (const scenarios::Field& field : scenarios::all_fields({&application_kind(), 1}))
     if (std::ranges::count(application_options().options(), field.path.substr(0, field.path.find('.')),
@@ -35,8 +34,8 @@ TEST(Manual, the_reference_has_every_key_of_an_application) {
 
 TEST(Manual, the_checks_page_has_every_check_and_cause_of_an_application) {
   std::string text = fmt::format(
-      "{}\n[`wavetank test`](test/application.md) checks an application from outside.\n\n| Check | Invariant "
-      "|\n|---|---|\n",
+      "{}\n[`wavetank test`](test/application.md) checks an application from outside.\n\n"
+      "| Check | Invariant |\n|---|---|\n",
       systems::kApplicationsHeading);
   for (const ApplicationCheck& check : application_checks())
     text += fmt::format("| `{}` | {} |\n", check.name, check.description);
