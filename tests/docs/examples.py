@@ -22,6 +22,7 @@ import tempfile
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
+PAGES = ("README.md", "docs/*.md", "docs/test/*.md", "docs/model/*.md")
 NEEDS_A_REASON = re.compile(r"^(\./dev|cmake|sudo) ")
 # Wall time differs from run to run, whatever the seed.
 WALL_TIME = re.compile(r"(?<=in )(\d+ min )?[\d.,]+ (ms|s|min)\b|[\d.,]+ (ms|s)(?= real)|[\d,]+ wake-ups")
@@ -125,7 +126,7 @@ def main():
     renew, real = "--renew" in arguments, "--real" in arguments
     arguments = [argument for argument in arguments if argument not in ("--renew", "--real")]
     build = Path(arguments[0]).resolve()
-    documents = [Path(a) for a in arguments[1:]] or [ROOT / "README.md", *sorted((ROOT / "docs").glob("*.md"))]
+    documents = [Path(a) for a in arguments[1:]] or [path for pages in PAGES for path in sorted(ROOT.glob(pages))]
     wrong = ran = 0
     for path in documents:
         lines, steps = read_document(path, real)
