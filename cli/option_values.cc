@@ -50,7 +50,8 @@ std::string check_paths(const OptionTexts& /*texts*/, Request& request) {
 /// --format, of which each command has its own.
 std::string understand_format(const OptionTexts& texts, Request& request) {
   if (texts.format.empty()) return {};
-  const bool run = request.command == Command::kRun;
+  // `run` and `test` write JSON only to a file, with --json.
+  const bool run = request.command == Command::kRun || request.command == Command::kExtra;
   const std::vector<std::string> formats = {"human", "github", "json"};
   const auto format = std::ranges::find(formats, texts.format);
   if (format == formats.end() || (run && *format == "json"))

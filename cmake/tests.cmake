@@ -84,11 +84,11 @@ target_link_libraries(stand_in program)
 add_dependencies(real_test stand_in)  # for `./dev test real`
 wavetank_compile(stand_in REUSE_FROM env)
 target_compile_options(stand_in PRIVATE ${wavetank_cold_options})
-add_test(NAME real.branch_search COMMAND python3 tests/stand_in/branch_search_test.py $<TARGET_FILE:stand_in>
-         WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
-add_test(NAME real.whole_search COMMAND python3 tests/stand_in/whole_search_test.py $<TARGET_FILE:stand_in>
-         WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
-set_tests_properties(real.branch_search real.whole_search PROPERTIES TIMEOUT 600 COST 50 LABELS real)
+foreach(name branch_search ci whole_search)
+  add_test(NAME real.${name} COMMAND python3 tests/stand_in/${name}_test.py $<TARGET_FILE:stand_in>
+           WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
+  set_tests_properties(real.${name} PROPERTIES TIMEOUT 600 COST 50 LABELS real)
+endforeach()
 
 if(TARGET wavetank-demo)
   add_test(NAME demo_program COMMAND python3 tests/docs/demo_test.py ${PROJECT_BINARY_DIR}

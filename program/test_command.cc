@@ -152,6 +152,8 @@ void describe_test(CLI::App& command, TestRequest& own, Request& request, Option
   command.add_flag("--timeline", request.timeline, "Show the full timeline of a failing run");
   add_verbose(command, request);
   add_documents(command, request, false);
+  add_text(command, "--format", texts.format, "human|github",
+           "github also prints annotations and writes a summary to GITHUB_STEP_SUMMARY");
   std::vector<CLI::Option*> options;
   add_real_options(command, request, options);
   command.footer(

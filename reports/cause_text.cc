@@ -108,4 +108,13 @@ std::string plain_causes_text(const scenarios::RealRun& run) {
   return text;
 }
 
+std::vector<std::string> cause_sentences(const scenarios::RunResult& run) {
+  if (!run.real || !run.real->cause) return {};
+  const scenarios::FailureCause& cause = *run.real->cause;
+  std::vector<std::string> sentences{fmt::format("Why: {}.", cause.title)};
+  if (!cause.story.empty()) sentences.push_back(cause.story);
+  if (!cause.cure.empty()) sentences.push_back("Usual cure: " + cause.cure);
+  return sentences;
+}
+
 }  // namespace wavetank::reports

@@ -27,4 +27,7 @@ std::string causes_text(const scenarios::RealRun& run, const TerminalOptions& op
 /// Every group with its story, unwrapped and not escaped.
 std::string plain_causes_text(const scenarios::RealRun& run);
 
+/// The title, the story and the remedy of the run's first cause, not escaped. Empty if the run has no cause.
+std::vector<std::string> cause_sentences(const scenarios::RunResult& run);
+
 }  // namespace wavetank::reports

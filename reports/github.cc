@@ -8,10 +8,12 @@
 #include <vector>
 
 #include "reports/annotation.h"
+#include "reports/cause_text.h"
 #include "reports/changed_lines.h"
 #include "reports/drops.h"
 #include "reports/format_remarks.h"
 #include "reports/ink.h"
+#include "reports/real_text.h"
 #include "reports/words.h"
 
 namespace wavetank::reports {
@@ -42,6 +44,7 @@ Annotation failure(const scenarios::SuiteResult& suite, const ScenarioResult& sc
       lines.push_back(headline(*run));
       for (const faults::Finding& finding : run->findings)
         if (!finding.advice.empty()) lines.push_back(finding.advice);
+      for (std::string& sentence : cause_sentences(*run)) lines.push_back(std::move(sentence));
       lines.push_back("Reproduce: " + reproduce_command(*run, suite.settings));
     }
   }
@@ -96,6 +99,8 @@ std::string to_annotations(const Contents& contents, const std::string& root) {
   std::vector<Annotation> errors;
   std::vector<Annotation> warnings;
   std::vector<Annotation> notices;
+  const char* const caveats_title =
+      has_real_runs(contents.suite) ? " has caveats" : " depends on behaviour that is not simulated";
   for (const ScenarioResult& scenario : contents.suite.scenarios) {
     if (scenario.conclusion == Conclusion::kFailed) errors.push_back(failure(contents.suite, scenario));
     if (scenario.conclusion == Conclusion::kInconclusive)
@@ -106,8 +111,8 @@ std::string to_annotations(const Contents& contents, const std::string& root) {
                           fmt::format("{}: {}", scenario.name, drops_text(contents.suite, *dropped)),
                           drops_advice(contents.suite, *dropped)});
     if (!scenario.caveats.empty())
-      warnings.push_back({"warning", scenario.path, 1, 0, scenario.name + " depends on behaviour that is not simulated",
-                          joined(scenario.caveats, "\n")});
+      warnings.push_back(
+          {"warning", scenario.path, 1, 0, scenario.name + caveats_title, joined(scenario.caveats, "\n")});
     std::vector<std::string> waived;
     for (const WaivedCheck& check : waived_checks(runs_of_scenario(contents.suite, scenario)))
       waived.push_back(check.sentence(scenario.runs));

@@ -6,6 +6,7 @@
 
 #include "env/escape.h"
 #include "reports/answer.h"
+#include "reports/cause_text.h"
 #include "reports/changed_keys.h"
 #include "reports/changes.h"
 #include "reports/comparison_notes.h"
@@ -156,6 +157,7 @@ void add_failures(Pieces& pieces, const scenarios::SuiteResult& suite, const Sce
     std::string advice;
     for (const faults::Finding& finding : run->findings)
       if (!finding.advice.empty()) advice += fmt::format("\n  {}\n", markdown(finding.advice));
+    for (const std::string& sentence : cause_sentences(*run)) advice += fmt::format("\n  {}\n", markdown(sentence));
     // The command is one line that begins with "wavetank", so it cannot close its fence.
     pieces.push_back(fmt::format(
         "- {}{}\n{}\n  ```sh\n  {}\n  ```\n", run->command.empty() ? fmt::format("seed {}: ", run->seed) : "",

@@ -1,0 +1,50 @@
+# A quick search on each pull request, and the whole search in four shards each night.
+# Copy this file to .github/workflows/wavetank.yml, and search.sh and set-up.sh to wavetank/.
+name: wavetank
+on:
+  pull_request:
+  schedule: [{cron: "23 1 * * *"}]
+  workflow_dispatch:
+permissions: {contents: read}
+env:
+  SCENARIO: wavetank-test.yaml
+jobs:
+  quick:
+    if: github.event_name == 'pull_request'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+      - run: sh wavetank/set-up.sh
+      - run: sh wavetank/search.sh quick --format github
+      - uses: actions/upload-artifact@v4
+        if: ${{ !cancelled() }}
+        with: {name: results, path: wavetank-results/}
+  shard:
+    if: github.event_name != 'pull_request'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    strategy:
+      fail-fast: false  # the merge needs the results of all shards
+      matrix: {shard: [1, 2, 3, 4]}
+    steps:
+      - uses: actions/checkout@v4
+      - run: sh wavetank/set-up.sh
+      - run: sh wavetank/search.sh shard ${{ matrix.shard }}/4
+      - uses: actions/upload-artifact@v4
+        if: ${{ !cancelled() }}
+        with: {name: "shard-${{ matrix.shard }}", path: wavetank-results/}
+  merge:
+    needs: shard
+    # It also runs after a shard has failed, because its annotations explain the failure.
+    if: ${{ !cancelled() && github.event_name != 'pull_request' }}
+    runs-on: ubuntu-24.04
+    steps:
+      - uses: actions/checkout@v4
+      - run: sudo tar -xzf tools/wavetank-*-linux-x86_64.tar.gz -C /usr/local --strip-components=1
+      - uses: actions/download-artifact@v4
+        with: {pattern: "shard-*", merge-multiple: true, path: wavetank-results/}
+      - run: sh wavetank/search.sh merge --format github
+      - uses: actions/upload-artifact@v4
+        if: ${{ !cancelled() }}
+        with: {name: results, path: wavetank-results/}

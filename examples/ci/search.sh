@@ -1,0 +1,39 @@
+#!/bin/sh
+# Searches an application for failing faults in CI. Copy this file to wavetank/search.sh in your repository.
+#
+#   search.sh quick [OPTION...]       try about 25 faults, for a pull request
+#   search.sh shard I/N [OPTION...]   try one of N shards of the whole set, for the nightly build
+#   search.sh merge [OPTION...]       merge the results of all shards into one verdict and one report
+#
+# The options go to `wavetank test` or `wavetank report`. SCENARIO names the scenario (default: wavetank-test.yaml).
+# The results and the reproducers are written to wavetank-results/, and the exit code is the verdict.
+set -eu
+scenario=${SCENARIO:-wavetank-test.yaml}
+results=wavetank-results
+mkdir -p "$results"
+
+case ${1-} in
+  quick)
+    shift
+    exec wavetank test "$scenario" --quick --failures "$results/failures" \
+      --json "$results/results.json" --junit "$results/results.xml" --html "$results/report.html" "$@"
+    ;;
+  shard)
+    shard=${2:?give the shard, such as 2/4}
+    shift 2
+    # Each shard has its own file names, because the merge collects all of them in one folder.
+    name=shard-${shard%/*}
+    exec wavetank test "$scenario" --shard "$shard" --failures "$results/failures-$name" \
+      --json "$results/$name.json" "$@"
+    ;;
+  merge)
+    shift
+    # This fails if a shard is missing, so a cancelled job cannot turn into a pass.
+    exec wavetank report "$results"/shard-*.json --fail-on-verdict \
+      --json "$results/results.json" --junit "$results/results.xml" --html "$results/report.html" "$@"
+    ;;
+  *)
+    echo "usage: $0 quick | shard I/N | merge [OPTION...]" >&2
+    exit 2
+    ;;
+esac
