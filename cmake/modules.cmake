@@ -117,8 +117,9 @@ wavetank_module(supervisor ${wavetank_without_tracer} BUSY supervisor/*.cc WARM 
 wavetank_module(real APART real/host/loop.cc real/run/http_session.cc USES verify_job systems reports supervisor import
                 LINK rdkafka minizip pugixml ZLIB::ZLIB nlohmann_json::nlohmann_json Threads::Threads
                 HEADERS_OF systems_pipeline)
-include(cmake/flink_launcher.cmake)
-include(cmake/recipes.cmake)
+include(cmake/embed.cmake)
+wavetank_embed(real flink_launcher_files real/flink/java/* FILENAME)  # compiled later, against the user's Flink
+wavetank_embed(real built_in_recipes real/recipes/*.yaml STEM)
 wavetank_module(program WITHOUT program/main.cc program/demo.cc USES verify_job cli tuning import real
                 HEADERS_OF systems_pipeline)
 

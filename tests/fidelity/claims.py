@@ -75,7 +75,7 @@ def mistakes(program: str) -> list[str]:
     claims, records = claimed(program), recorded()
     found = [f"{model}: claimed or recorded, but not both" for model in sorted(claims.keys() ^ records.keys())]
     root = HERE.parent.parent
-    dev = (root / "dev").read_text() + (root / "cmake/real.sh").read_text()
+    dev = "".join(path.read_text() for path in (root / "dev", *root.glob("tools/*.sh")))
     for model in sorted(claims.keys() & records.keys()):
         (version, situations), (scripts, runs) = claims[model], records[model]
         if situations != runs:

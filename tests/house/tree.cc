@@ -16,9 +16,10 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr auto kFolders = std::to_array<std::string_view>(
-    {"include", "env",     "io",     "sim",        "engine", "faults", "oracle",  "scenarios", "systems", "tuning",
-     "verify",  "reports", "import", "supervisor", "real",   "cli",    "program", "tests",     "docs",    "cmake"});
+constexpr auto kFolders =
+    std::to_array<std::string_view>({"include",   "env",     "io",      "sim",    "engine",  "faults", "oracle",
+                                     "scenarios", "systems", "tuning",  "verify", "reports", "import", "supervisor",
+                                     "real",      "cli",     "program", "tests",  "docs",    "cmake",  "tools"});
 
 /// In a worktree .git is a file, and holds a path of its machine.
 bool is_text(const fs::path& path) {

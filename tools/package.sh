@@ -1,60 +1,9 @@
-# Verbs of ./dev that make packages, test the library from outside and build for 64-bit Arm; ./dev reads this file.
+# `./dev package`: builds the tarball, the wheel and the Debian package, and tries them on bare systems.
+# shellcheck disable=SC2154 # ./dev and the other files of tools/ set the shared variables
+# shellcheck disable=SC2016 # mmdebstrap expands the variables in its hooks
 
-arm_packages=(mmdebstrap g++-aarch64-linux-gnu qemu-user-static)
-# What the examples build on, and the frameworks whose macros the public headers must not disturb.
-example_packages=(libraft-dev pkg-config libgoogle-glog-dev 'libcatch2-dev|catch2')
 # What the self-contained program links in addition, and the tools that pack it.
 standalone_packages=(libjansson-dev liblz4-dev liblzma-dev libsasl2-dev libsnappy-dev dpkg-dev python3-wheel)
-
-this_release() (. /etc/os-release && echo "$VERSION_CODENAME")
-
-# apt_sources TYPE RELEASE: lines for sources.list, with the mirrors that this machine uses.
-apt_sources() {
-  apt-get indextargets --format "$1"' $(SITE) $(RELEASE) $(COMPONENT)' 'Created-By: Packages' 'Component: main' |
-    sed -nE "s/ $(this_release)(-updates|-security)? / $2\1 /p" | sort -u
-}
-
-# debian RELEASE TARGET OPTION…: runs mmdebstrap.
-debian() {
-  local sources
-  mapfile -t sources < <(apt_sources deb "$1")
-  mmdebstrap "${@:3}" "$1" "$2" "${sources[@]}"
-}
-
-# --- Comparing builds --------------------------------------------------------------------------------------------
-
-# digests_of RESULTS COMMAND…: SCENARIO SEED DIGEST PAYLOAD_DIGEST of each run, a line each, and the exit code.
-digests_of() {
-  local results=$1 status=0
-  shift
-  rm -f "$results"
-  "$@" --digest-payloads --failures '' --json "$results" >&2 || status=$?
-  python3 -c 'import json, sys
-for run in json.load(open(sys.argv[1]))["runs"]:
-    print(run["scenario"], run["seed"], run["digest"], run["payload_digest"])' "$results" || return 1
-  echo "exit code $status"
-}
-
-# same_digests FOLDER SCENARIO… -- PROGRAM…: the program gives the digests of the release build. FOLDER gets both lists.
-same_digests() {
-  local folder=$1 scenarios=()
-  shift
-  while [[ $1 != -- ]]; do scenarios+=("$1") && shift; done
-  shift
-  digests_of "$folder/release.json" build/release/wavetank run "${scenarios[@]}" >"$folder/release.digests" || return 1
-  digests_of "$folder/other.json" "$@" run "${scenarios[@]}" >"$folder/other.digests" || return 1
-  diff "$folder/release.digests" "$folder/other.digests"
-}
-
-# So many scenarios of the catalogue, others for each commit.
-some_scenarios() {
-  local commit scenario
-  commit=$(git rev-parse HEAD 2>/dev/null)
-  for scenario in scenarios/catalog/*/*/*.yaml; do echo "$(md5sum <<<"$commit $scenario") $scenario"; done |
-    sort | head -n "$1" | awk '{print $3}'
-}
-
-# --- Packages ----------------------------------------------------------------------------------------------------
 
 # fetch_sources FOLDER NAME=VERSION…: unpacks Debian source packages, without changing the machine's apt settings.
 fetch_sources() (
@@ -130,7 +79,6 @@ try_package() {
 
 try_packages() {
   local digest release status=0
-  # shellcheck disable=SC2154 # real.sh sets real_packages
   need mmdebstrap "${real_packages[@]}" && build_client java || return
   digest=$(build/release/wavetank run smoke --seed 1 --failures '' | grep -oE '\b[0-9a-f]{32}\b') || return 1
   for release in $(printf '%s\n' "$(this_release)" trixie | uniq); do
@@ -185,62 +133,4 @@ package() {
     [[ -z $try ]] || step "unpacking it with what it needs" try_arm_package build/package/*_arm64.deb || return 1
   fi
   (cd build/package && sha256sum wavetank* >SHA256SUMS) && ls build/package/wavetank*
-}
-
-# --- The library, from outside -----------------------------------------------------------------------------------
-
-examples() {
-  local projects=(python3 tests/library/projects.py)
-  [[ $# == 0 || $* == --full ]] || { usage; return 2; }
-  need "${packages[@]}" "${example_packages[@]}" || return
-  compile release "wavetank" wavetank || return 1
-  pkg-config --exact-version=0.15.0 raft || say "  Skipping the libraft example: it needs libraft 0.15.0 (Debian 12)."
-  if [[ $# == 0 ]]; then
-    step "examples and tutorial, against the installed library" "${projects[@]}" installed build/release
-    return
-  fi
-  need git || return
-  package --quick || return 1
-  local status=0
-  step "examples and tutorial, against the Debian package" "${projects[@]}" deb build/package/*.deb || status=1
-  # This builds the latest commit, without uncommitted changes.
-  step "examples, with FetchContent" "${projects[@]}" git "file://$PWD" "$(git rev-parse HEAD)" || status=1
-  return "$status"
-}
-
-# --- 64-bit Arm --------------------------------------------------------------------------------------------------
-
-# The libraries to build with, as an arm64 system has them. They are only unpacked: this machine stays as it is.
-arm_libraries() {
-  local wanted
-  wanted=$(offered_packages "${packages[@]}" | grep -E '^lib|-dev$' | paste -sd ,)
-  rm -rf build/arm64-system build/arm64-system.new
-  debian "$(this_release)" build/arm64-system.new --variant=extract --architectures=arm64 --format=directory \
-    --include="$wanted" && mv build/arm64-system.new build/arm64-system
-}
-
-compile_arm() {
-  need "${packages[@]}" "${arm_packages[@]}" || return
-  [[ -d build/arm64-system ]] || step "fetching libraries for arm64" arm_libraries || return 1
-  if [[ ! -f build/arm64/build.ninja ]]; then
-    step "configuring arm64" cmake -G Ninja -B build/arm64 --toolchain cmake/arm64.cmake -D WAVETANK_JOIN=ON ||
-      return 1
-  fi
-  step "building wavetank, arm64" cmake --build build/arm64 -j "$cores" --target wavetank
-}
-
-same_on_arm() {
-  same_digests build/arm64 "$@" -- qemu-aarch64-static -L build/arm64-system build/arm64/wavetank
-}
-
-arm() {
-  local scenarios=("$@")
-  case ${1-} in
-    '') mapfile -t scenarios < <(some_scenarios 6) ;;
-    --all) scenarios=(scenarios/catalog) ;;
-    -*) usage; return 2 ;;
-  esac
-  compile_arm && compile release "wavetank" wavetank || return 1
-  say "  $(basename -as .yaml "${scenarios[@]}" | paste -sd ' ')"
-  step "comparing their digests with arm64" same_on_arm "${scenarios[@]}"
 }

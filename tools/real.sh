@@ -1,0 +1,97 @@
+# `./dev real`: runs scenarios on real processes.
+# shellcheck disable=SC2154 # ./dev and the other files of tools/ set the shared variables
+
+# A short budget ends within the standard set, which is inconclusive.
+has_no_failure() { "$@" || (($? == 6)); }
+
+real_deterministic() {
+  local name measure=(python3 -B tests/real/virtual_time.py build/release/wavetank --libraries build/client-libraries "$@")
+  if [[ ! " $* " =~ \ (--help|--table)\  ]]; then
+    need "${packages[@]}" postgresql && with_kafka && with_duckdb && with_python_clients || return
+    compile release "wavetank" wavetank || return 1
+    for name in $(client_names); do build_client "$name" || return 1; done
+    step "building the consumer with default timeouts" go build -C examples/clients/franz-go -buildvcs=false \
+      -o build/default-timeouts ./default-timeouts || return 1
+  fi
+  "${measure[@]}"
+}
+
+real_flink() {
+  if [[ ! " $* " =~ \ (--help|--table)\  ]]; then
+    need "${packages[@]}" && with_kafka || return
+    compile release "wavetank" wavetank || return 1
+    step "installing Flink" build/release/wavetank test --install-flink 2 || return 1
+    step "building the Flink jobs" mvn --batch-mode -f examples/flink/pom.xml package || return 1
+  fi
+  python3 -B tests/real/flink_jobs.py build/release/wavetank "$@"
+}
+
+# Three tests on a real Kafka, and one recipe. They cover what the stand-in of `./dev test` replaces: the sandbox, the
+# sockets and the clients.
+real_short() {
+  need "${packages[@]}" redis-server && with_kafka && with_python_clients || return
+  compile release "wavetank" wavetank || return 1
+  step "the recipe of Redis, under a kill" python3 -B tests/real/recipes_test.py build/release/wavetank -k redis || return 1
+  step "a kill, on a real Kafka" python3 -B tests/real/kafka_test.py build/release/wavetank \
+    KafkaTest.test_a_kill_within_a_transaction_loses_and_duplicates_nothing || return 1
+  step "the README's failure and its replay, in virtual time" python3 -B tests/real/kafka_test.py build/release/wavetank \
+    KafkaTest.test_the_failure_of_the_readme_is_exact_and_replays || return 1
+  step "a search that branches" python3 -B tests/real/kafka_test.py build/release/wavetank \
+    KafkaTest.test_a_search_in_virtual_time_branches_and_its_failure_is_that_of_a_fresh_run
+}
+
+# The arguments select tests, as in `-k celery`.
+real_recipes() {
+  with_recipe_examples || return
+  step "the recipes and their examples" env PYTHONPATH="$recipe_libraries" python3 -B tests/real/recipes_test.py \
+    build/release/wavetank "$@"
+}
+
+real_power() {
+  need "${packages[@]}" postgresql sqlite3 && with_kafka && with_python_clients || return
+  compile release "wavetank and the supervisor's tests" wavetank supervisor_test || return 1
+  step "databases under power failures" build/release/supervisor_test --gtest_also_run_disabled_tests \
+    --gtest_filter='*twenty_power_failures*' || return 1
+  step "the file sink" python3 -B tests/real/power_test.py build/release/wavetank
+}
+
+real() {
+  case ${1-} in
+    '' | --sweeps | --search) ;;
+    --short) real_short; return ;;
+    --power) real_power; return ;;
+    --recipes) real_recipes "${@:2}"; return ;;
+    --servers) real_servers "${@:2}"; return ;;
+    --plans) fidelity --measure; return ;;
+    --clients) real_clients "${@:2}"; return ;;
+    --applications) need postgresql mariadb-server-core mariadb-client-core redis-server || return ;;
+    --deterministic) real_deterministic "${@:2}"; return ;;
+    --flink) real_flink "${@:2}"; return ;;
+    *) usage; return 2 ;;
+  esac
+  need "${packages[@]}" && with_kafka && with_duckdb && with_real_examples || return
+  compile release "wavetank" wavetank || return 1
+  local program=build/release/wavetank example status=0
+  if [[ ${1-} == --applications ]]; then
+    step "building the example spark" mvn --batch-mode -f examples/real/spark/pom.xml compile dependency:copy-dependencies &&
+      step "a Spark query" "$program" test examples/real/spark/scenario.yaml --deterministic --failures '' || status=1
+    for example in examples/real/{stock/*,spring-boot/scenario,postgres-http/scenario,outbox/scenario}.yaml; do
+      step "the application of $example" has_no_failure "$program" test "$example" --failures '' --budget 5min || status=1
+    done
+    step "input by HTTP and by a command" python3 -B tests/real/requests_test.py "$program" || status=1
+    with_mongodb || status=1
+    step "stores and the schema registry" python3 -B tests/real/real_stores_test.py "$program" || status=1
+    return "$status"
+  elif (($#)); then
+    python3 -B tests/real/measure.py "$program" "${1#--}" "${@:2}"
+    return
+  fi
+  for example in consumer kafka-streams flink; do
+    step "the example $example, on real processes" "$program" run "examples/real/$example/scenario.yaml" --real \
+      --failures '' --html "build/real/$example.html" || status=1
+  done
+  step "faults and errors, on a real Kafka" python3 -B tests/real/kafka_test.py "$program" || status=1
+  step "the tutorial and the README's failure" python3 -B tests/docs/examples.py --real build/release || status=1
+  say "Reports: build/real/*.html"
+  return "$status"
+}
