@@ -13,7 +13,9 @@
 #include "real/kafka/protocol.h"
 #include "real/progress/activity.h"
 #include "real/record/file.h"
+#include "real/record/steps.h"
 #include "real/samples/sample.h"
+#include "tests/fuzz/readers.h"
 #include "tests/real/example_wire.h"
 #include "wavetank/option.h"
 
@@ -102,6 +104,7 @@ void fuzz_record(std::string_view text) {
   CHECK(real::parse_record(written).map(real::record_text).value_or("") == written,
         "a record changes when it is read again");
   (void)real::Activity::replay(*record);
+  (void)real::steps_of(*record);
 }
 
 /// The first byte chooses the options. An accepted sample must give each record, in a partition that exists.
@@ -152,5 +155,7 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   if (data[0] == 'w') (void)real::Definitions().add(text);
   if (data[0] == 'r') fuzz_record(text);
   if (data[0] == 'i') fuzz_sample(text);
+  fuzz_user_file(static_cast<char>(data[0]), text);
+  fuzz_traffic(static_cast<char>(data[0]), text);
   return 0;
 }

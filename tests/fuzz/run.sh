@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# run.sh [SECONDS [TARGET…]]: builds parsers.cc with libFuzzer and sanitizers, and fuzzes each target for SECONDS (60).
+# run.sh [SECONDS [TARGET…]]: builds this folder with libFuzzer and sanitizers, and fuzzes each target for SECONDS (60).
+# It needs the libraries of build/release, which `./dev fuzz` builds first.
 # The corpus and any failing input stay in build/fuzz. To reproduce a failure: build/fuzz/parsers build/fuzz/crash-…
 set -euo pipefail
 cd "$(dirname "$0")/../.."
@@ -7,7 +8,10 @@ out=build/fuzz
 mkdir -p "$out/corpus"
 
 # The first bytes of each target's inputs.
-declare -A letters=([text]=sudc [events]=fnj [wire]=kw [record]=r [sample]=i)
+declare -A letters=([text]=sudc [events]=fnj [wire]=kw [record]=r [sample]=i [scenario]=yg [recipe]=p [deployment]=DPY
+  [sql]=q [measured]=m [kept]=eo [avro]=aR [traffic]=ShHl)
+# The longest input of a target, if its files do not fit into 512 bytes.
+declare -A lengths=([scenario]=2048 [recipe]=4096 [deployment]=4096 [sql]=2048 [measured]=12288 [avro]=1024)
 seconds=${1:-60}
 targets=("${@:2}")
 ((${#targets[@]})) || targets=("${!letters[@]}")
@@ -20,24 +24,33 @@ done
 flags=(-std=c++20 -O1 -gline-tables-only -fsigned-char "-fsanitize=fuzzer,address,undefined" -fno-sanitize-recover=all
   -ffunction-sections -fdata-sections -I. -Iinclude)
 objects=()
-# unit NAME SOURCE…: one translation unit compiles in a fraction of the time of twenty.
+# unit NAME SOURCE…: one translation unit compiles in a fraction of the time of twenty. Its sources must be in one folder,
+# or in folders that cmake/joined.cmake joins. It begins with the headers that the build precompiles for every source.
 unit() {
-  printf '#include "%s"\n' "${@:2}" >"$out/$1.cc"
+  printf '#include "%s"\n' build/release/CMakeFiles/env.dir/cmake_pch.hxx "${@:2}" >"$out/$1.cc"
   ccache clang++ "${flags[@]}" -c "$out/$1.cc" -o "$out/$1.o"
   objects+=("$out/$1.o")
 }
 unit text env/*.cc faults/selector.cc oracle/events/*.cc reports/{json_schema,json_value,words}.cc
-unit wire real/kafka/{batches,clients,definitions,description,messages,protocol,wire}.cc real/record/{file,gzip_file,record}.cc \
-  real/progress/{activity,obstacles}.cc
-unit sample real/samples/{sample*,field_text,unique_ids,schemas,avro_compatibility}.cc real/samples/schema_registry.cc
-unit dumps verify/sources/{avro_schema,base64,console_dump,json_dump,json_splitter,json_tree}.cc
-unit adapters real/adapters/adapters.cc real/kafka/operations.cc real/kafka/analysis/{analysis,obstacles,tracker}.cc \
-  real/flink/analysis/analysis.cc
-unit rest real/flink/analysis/tracker.cc real/flink/analysis/events.cc verify/sources/cells.cc
-unit parsers tests/fuzz/parsers.cc
-# These sources also refer to code that no parser calls. A call of such code would crash, and so be noticed.
-clang++ "${flags[@]}" -no-pie -Wl,--gc-sections,--unresolved-symbols=ignore-all "${objects[@]}" -o "$out/parsers" \
-  -lfmt -lsimdjson -lz -lzstd -lcrypto -lavro -lxxhash -lrdkafka
+unit wire real/kafka/{batches,clients,definitions,description,messages,operations,protocol,wire}.cc \
+  real/record/{configuration_files,file,gzip_file,record,secrets,steps}.cc real/progress/{activity,log_errors,obstacles}.cc \
+  real/proxy/{input_ids,service_protocol}.cc
+unit sample real/samples/{avro_*,field_text,json_records,sample*,schema*,unique_ids}.cc real/spec/*.cc real/services/recipe.cc
+unit dumps verify/sources/{avro_*,base64,cells,console_dump,json_*}.cc
+unit adapters real/adapters/adapters.cc real/kafka/analysis/{analysis,input_steps,obstacles,tracker}.cc \
+  real/flink/analysis/{analysis,events,tracker}.cc
+unit scenario scenarios/text/{*secret*,corrections,credentials,document,fault_reader,plain_value,request_text,short_*}.cc
+unit import import/{file_import,importer}.cc import/{files,linked,systems}/*.cc import/flink/tested_*.cc
+unit flink real/flink/{addresses,job,libraries,measurements,plan,settings,sql_job}.cc real/run/class_archives.cc
+unit kept real/reference/reference_file.cc real/search/progress_file.cc
+unit http real/run/http_session.cc
+unit parsers tests/fuzz/*.cc
+# The program's own libraries supply all other code, without sanitizers and without guiding the fuzzer. Where both define
+# a function, the linker takes the first, which is that of a unit above.
+mapfile -t libraries < <(ninja -C build/release -t commands -s wavetank | tr -s ' ' '\n' |
+  sed -nE 's|^lib.*\.a$|build/release/&|p; /^-l|^\/.*\.(so[.0-9]*|a)$/p')
+clang++ "${flags[@]}" -no-pie -Wl,--gc-sections,--allow-multiple-definition "${objects[@]}" "${libraries[@]}" \
+  -o "$out/parsers"
 
 seeds=(
   'sany 2 of (worker-*, zone: a), leader-of(brokers) <-> owner-of(sum/0)'
@@ -59,11 +72,45 @@ seeds=(
   $'i\x9dCreateTime:1714723200000\tPartition:1\tOffset:4\th:v\tkey-1\t{"id":1}\nProcessed a total of 1 messages'
   $'i\x98{"topic":"t","partition":0,"offset":1,"tstype":"create","ts":17147,"headers":["h","v"],"key":"1","payload":null}'
   $'i\x0f{"topic":"t","key":"1","value":"{\\"id\\":1}","headers":[{"key":"h","value":"v"}],"timestamp":1,"partition":2,"offset":0}'
+  $'gsasl.jaas.config=Login required username="a" password="b";\nurl=jdbc:mysql:db?password=c\nmysql -pd -u e \\\n -a f'
+  $'gdb:\n  password: "a"\n  hosts: [b, c]\n'
+  'e{"schema":"wavetank.reference/1","header":{"fingerprint":"f","needed_records":0,"lines_of_runs":[2,2]}}
+{"schema":"wavetank.record/1","header":{"nodes":[{"name":"w"}]}}
+{"ending":{"healed_ns":1}}
+{"schema":"wavetank.record/1","header":{"nodes":[{"name":"w"}]}}
+{"ending":{"healed_ns":1}}'
+  'a{"type":"record","name":"A","fields":[{"name":"b","type":["null","B"]},{"name":"c","type":{"type":"bytes","logicalType":"decimal","precision":4,"scale":1}}]}
+{"type":"record","name":"B","fields":[{"name":"d","type":{"type":"array","items":"long"},"default":[]}]}
+{"b":{"d":[1]},"c":"12.5"}'
+  'R{"schema":"{\"type\":\"record\",\"name\":\"A\",\"fields\":[{\"name\":\"b\",\"type\":\"int\"}]}"}
+{"schema":"{\"type\":\"record\",\"name\":\"A\",\"fields\":[{\"name\":\"b\",\"type\":[\"null\",\"long\"]}]}"}
+{"schemaType":"PROTOBUF","schema":"syntax = \"proto3\"; message A { int32 b = 1; }"}'
+  'R[{"subject":"s","version":1,"id":7,"schema":"\"string\""}]'
+  $'S\x16SET order-10\x0401 \x0f{"id":7}\x1eb3JkZXItMTAwMQ=='
+  $'h\x20POST /subjects/s/versions HTTP/1.1\r\nContent-Length: 20\r\n\r\n{"schema":"\\"int\\""}GET /subjects HTTP/1.1\r\n\r\n'
+  $'H\x08HTTP/1.1 103 Hints\r\n\r\nHTTP/1.1 200\r\nTransfer-Encoding: chunked\r\n\r\n2\r\nok\r\n0\r\n\r\n'
+  $'l12:00:01 ERROR send failed\n\tat shop.Main.run(Main.java:7)'
+  $'l<args>\n-Xmx1g </args>\njava.home=/opt/jdk\njava.class.path=shop.jar\nshop.Main source: file:/shop.jar\n'
 )
+# seed_files LETTER FILE…: each file, after the letter of its reader.
+seed_files() {
+  local file
+  for file in "${@:2}"; do { printf '%s' "$1" && cat "$file"; } >"$out/corpus/seed-$1-${file//\//-}"; done
+}
+seed_files y examples/real/{celery,outbox,postgres-http,zookeeper}/scenario.yaml examples/flink/click-counts.yaml \
+  tests/released/7f9db55/samples/all-keys.yaml
+seed_files p real/recipes/*.yaml
+seed_files D tests/import/deployments/*.yaml tests/import/files/*.yaml examples/flink/config.yaml
+seed_files P tests/import/files/streams.properties
+seed_files Y tests/import/files/celeryconfig.py
+seed_files q examples/flink/*/*.sql tests/import/files/job.sql
+seed_files m tests/import/tested/*.measured.json
+printf 'o%s\nfingerprint passed a kill\n' "$(head -n 1 tests/released/7f9db55/shop/progress.txt)" >"$out/corpus/seed-progress"
 for i in "${!seeds[@]}"; do printf '%s' "${seeds[i]}" >"$out/corpus/seed-$i"; done
 printf 'k\030\0\0\0\010\0\032\0\1\0\0\0\7\021\0\0\0\4\0\0\0\7' >"$out/corpus/seed-kafka" # a request and its reply
 printf 'k\076\0\0\0\033\0\010\0\1\0\0\0\5\0\1c\0\1g\0\0\0\3\0\0\0\0\0\0\0\0\0' >"$out/corpus/seed-commit"
 for target in "${targets[@]}"; do
-  WAVETANK_FUZZ=${letters[$target]} "$out/parsers" -max_total_time="$seconds" -max_len=512 -timeout=10 -print_funcs=0 \
-    -artifact_prefix="$out/" "$out/corpus"
+  WAVETANK_FUZZ=${letters[$target]} "$out/parsers" -max_total_time="$seconds" -max_len="${lengths[$target]-512}" -timeout=10 \
+    -print_funcs=0 -artifact_prefix="$out/" "$out/corpus"
 done
+rm -rf "$out/scratch"
