@@ -12,7 +12,7 @@ constexpr size_t kLargestSample = 500;
 
 /// If every input is damaged, as under a wrong aggregate of each key, those before the first fault still show the path.
 std::vector<size_t> usual_inputs(const Record& record, const std::string& name, const std::vector<bool>& damaged) {
-  std::vector<size_t> calm;
+  std::vector<size_t> undamaged_early;
   std::vector<size_t> undamaged;
   std::vector<size_t> early;
   const Time first_fault = record.first_fault();
@@ -22,9 +22,11 @@ std::vector<size_t> usual_inputs(const Record& record, const std::string& name, 
     if (input.sent < first_fault) early.push_back(index);
     if (damaged[index]) continue;
     undamaged.push_back(index);
-    if (input.sent < first_fault) calm.push_back(index);
+    if (input.sent < first_fault) undamaged_early.push_back(index);
   }
-  std::vector<size_t> sample = calm.size() >= kFewestBeforeFault ? calm : undamaged.empty() ? early : undamaged;
+  std::vector<size_t> sample = undamaged_early.size() >= kFewestBeforeFault ? undamaged_early
+                               : undamaged.empty()                          ? early
+                                                                            : undamaged;
   sample.resize(std::min(sample.size(), kLargestSample));
   return sample;
 }

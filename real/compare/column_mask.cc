@@ -14,7 +14,8 @@
 namespace wavetank::real {
 namespace {
 
-/// The runs without faults overlap, so a coarse clock gives both some equal times.
+/// The fault-free runs go side by side, so a clock with whole seconds writes some equal times in both. Such a time
+/// counts as a reading of the clock if it is within this distance of a time that differs between the runs.
 constexpr int64_t kOverlapMillis = 120'000;
 /// A shorter number may be a sum.
 constexpr size_t kShortestNumericId = 16;
@@ -109,7 +110,9 @@ void ColumnMask::learn_times(const Tokens& times, const InputIndex& input) {
     else
       kept_.emplace(time.text);
   times_ = !of_clock.empty();
-  // Where the input has recent times, a column may be derived from them.
+  // If the input has recent times, equal times in both runs may be derived from them, as a due date is. They can be
+  // readings of the clock only if they are later than the input's, and not after the run. Three or more must also be
+  // from the last 15 minutes, which is a rough length of a search and not a measured bound.
   constexpr int64_t kUsualSearchMillis = 900'000;
   const std::optional<int64_t> newest = input.newest_recent_time();
   const auto follows_input = [&](const TextToken& time) {

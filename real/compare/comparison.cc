@@ -33,8 +33,10 @@ void pair_rows(std::vector<Row>& missing, std::vector<Row>& excess, Key key_of, 
       sides[0][i]->record = found.record = nullptr;
     }
   }
-  for (std::vector<Row>* rows : {&missing, &excess})
-    std::erase_if(*rows, [](const Row& row) { return row.record == nullptr; });
+  const auto is_paired = [](const Row& row) { return row.record == nullptr; };
+  const size_t paired_missing = std::erase_if(missing, is_paired);
+  const size_t paired_excess = std::erase_if(excess, is_paired);
+  CHECK(paired_missing == paired_excess, "each row is in at most one pair");
 }
 
 void cancel_equal_rows(std::vector<Row>& missing, std::vector<Row>& excess) {

@@ -332,8 +332,10 @@ class ReferenceLearner {
     contract_.mode = Mode::kUpdates;
     const std::string total = find_running_total(keys);
     // A further number that merely rises may belong to each event, as a due date does.
-    const bool updates = has_cache_ ? (only_numbers_change || first_.size() != second_.size()) && runs_agree()
-                                    : only_numbers_change && !total.empty() && are_all_proven();
+    const bool has_proven_total = only_numbers_change && !total.empty() && are_all_proven();
+    const bool cache_skips_updates =
+        has_cache_ && (only_numbers_change || first_.size() != second_.size()) && runs_agree();
+    const bool updates = has_cache_ ? cache_skips_updates : has_proven_total;
     if (!updates) {
       contract_.mode = Mode::kEvents;
       if (!traced_ && !divides_input()) contract_.mode_source = TermSource::kGuessed;

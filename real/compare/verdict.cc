@@ -15,8 +15,8 @@
 #include "real/compare/failed_requests.h"
 #include "real/compare/other_readings.h"
 #include "real/compare/rulings.h"
+#include "real/compare/self_test.h"
 #include "real/compare/shifted_offsets.h"
-#include "real/compare/sight.h"
 #include "real/compare/stalled_output.h"
 #include "real/compare/store_coverage.h"
 #include "real/compare/tracing.h"
@@ -79,7 +79,7 @@ class Verdicts {
           fmt::format("The faults sent {} to a topic for dead letters. Their results count as diverted, not as lost.",
                       quantity(letters_.count, "record")));
     if (std::string caveat = requests_.caveat(); !caveat.empty()) run_.caveats.push_back(std::move(caveat));
-    std::ranges::move(sights_, std::back_inserter(run_.caveats));
+    std::ranges::move(self_test_lines_, std::back_inserter(run_.caveats));
     std::ranges::sort(judgement_.lost);
     std::ranges::sort(judgement_.wrong);
     return std::move(judgement_);
@@ -98,15 +98,16 @@ class Verdicts {
   void add_finding(const JudgedOutput& output, const OutputComparison& found) {
     Finding& finding = finding_of(output.exactly_once());
     const std::string& name = output.spec.name;
-    Sight sight = output.own.unreadable.empty() ? test_sight(output, input_)
-                                                : Sight{"", "it could not be read: " + output.own.unreadable};
-    if (sight.blind_spot.empty()) sight.blind_spot = requests_.doubt_about(output);
-    if (sight.complete)
-      finding.sentence += fmt::format(" (Self-test of {}: {}.)", name, sight.line);
-    else if (!sight.line.empty())
-      sights_.push_back(fmt::format("{}: {}.", name, sight.line));
-    if (!sight.blind_spot.empty())
-      finding.waivers.push_back(fmt::format("{} cannot be judged: {}", name, sight.blind_spot));
+    SelfTestResult self_test = output.own.unreadable.empty()
+                                   ? run_self_test(output, input_)
+                                   : SelfTestResult{"", "it could not be read: " + output.own.unreadable};
+    if (self_test.blind_spot.empty()) self_test.blind_spot = requests_.doubt_about(output);
+    if (self_test.complete)
+      finding.sentence += fmt::format(" (Self-test of {}: {}.)", name, self_test.line);
+    else if (!self_test.line.empty())
+      self_test_lines_.push_back(fmt::format("{}: {}.", name, self_test.line));
+    if (!self_test.blind_spot.empty())
+      finding.waivers.push_back(fmt::format("{} cannot be judged: {}", name, self_test.blind_spot));
     std::vector<std::string> parts;
     if (output.reference.doubt.empty() && output.own.unreadable.empty() && !requests_.obscures(output))
       for (const Ruling& ruling : weighed_rulings(output, found, finding)) {
@@ -115,9 +116,9 @@ class Verdicts {
       }
     if (std::string doubt = caught_up_ ? "" : doubt_beyond_stall(output, found, record_); !doubt.empty())
       finding.waivers.push_back(std::move(doubt));
-    if (sight.blind_spot.empty() && !output.exactly_once() && !output.dead_letters)
+    if (self_test.blind_spot.empty() && !output.exactly_once() && !output.dead_letters)
       add_replay_limits(output, found, finding);
-    if (parts.empty()) parts.emplace_back(sight.blind_spot.empty() ? "all as without faults" : "not judged");
+    if (parts.empty()) parts.emplace_back(self_test.blind_spot.empty() ? "all as without faults" : "not judged");
     finding.summary += fmt::format("{}{}: {} expected, {}", finding.summary.empty() ? "" : "; ", name,
                                    quantity(found.expected, "result"), fmt::join(parts, ", "));
   }
@@ -253,7 +254,7 @@ class Verdicts {
   size_t listed_inputs_ = 0;
   std::map<oracle::Guarantee, Finding> findings_;
   std::vector<std::string> unknown_topics_;  // they may take dead letters, or results that the fault has made wrong
-  std::vector<std::string> sights_;
+  std::vector<std::string> self_test_lines_;
 };
 
 std::string summary_of(const JudgedOutput& output) {
@@ -286,6 +287,7 @@ size_t row_limit_of(const JudgedOutput& output, const InputIndex& input, const R
   const auto inputs_from = [&](size_t first) {
     return std::ranges::count(std::span(record.input).subspan(first), record.input[last].topic, &InputEntry::topic);
   };
+  // A filter may drop the last few records, so at least a fifth of the input must follow the last one with a result.
   return inputs_from(last + 1) * 5 >= inputs_from(0) ? size : 0;
 }
 
@@ -323,9 +325,9 @@ std::vector<LearntOutput> learnt_outputs(const ApplicationSpec& spec, const Reco
   std::vector<LearntOutput> all;
   const OutputReview review(spec, record);
   for (const JudgedOutput& output : review.outputs()) {
-    const Sight sight = test_sight(output, review.input());
+    const SelfTestResult self_test = run_self_test(output, review.input());
     all.push_back({with_contract(output, review.input()),
-                   summary_of(output) + (sight.line.empty() ? "" : "; ") + sight.line, sight.blind_spot,
+                   summary_of(output) + (self_test.line.empty() ? "" : "; ") + self_test.line, self_test.blind_spot,
                    output.dead_letters, row_limit_of(output, review.input(), record),
                    contract_terms(output, review.input())});
   }

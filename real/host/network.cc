@@ -80,7 +80,10 @@ std::vector<std::string> sockets_with_port(uint16_t port) {
 
 HostNetwork::HostNetwork(const Sandbox& sandbox, const Roster& roster, Routing routing) : sandbox_(sandbox) {
   hosts_["localhost"] = "127.0.0.1";
-  sandbox.isolated ? create_namespaces(roster) : claim_loopback_range();
+  if (sandbox.isolated)
+    create_namespaces(roster);
+  else
+    claim_loopback_range();
   if (sandbox.isolated && routing == Routing::kByKernel) route_namespaces();
 }
 

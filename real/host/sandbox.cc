@@ -91,7 +91,10 @@ void kill_descendants() {
   ::prctl(PR_SET_PDEATHSIG, SIGTERM);
   if (::getppid() != parent) ::raise(SIGTERM);
   ::setsid();
-  isolated ? enter_user_namespace(options.user_namespace) : void(::prctl(PR_SET_CHILD_SUBREAPER, 1));
+  if (isolated)
+    enter_user_namespace(options.user_namespace);
+  else
+    ::prctl(PR_SET_CHILD_SUBREAPER, 1);
   const pid_t child = ::fork();
   require(child >= 0, "start a process");
   if (child == 0) isolated ? be_init(work) : exit_with_result_of(work);

@@ -4,23 +4,49 @@
 #include <algorithm>
 #include <utility>
 
+#include "env/check.h"
+
 namespace wavetank::real {
+namespace {
+
+bool shows_outage(const FinishEvidence& evidence) { return evidence.obstacle && evidence.obstacle->is_outage(); }
+
+}  // namespace
+
+void FinishLine::note_progress(const FinishEvidence& evidence) {
+  CHECK(evidence.at >= latest_.value_or(evidence.at), "evidence ascends in time");
+  latest_ = evidence.at;
+  if (evidence.progress > furthest_.value_or(evidence.progress)) progressed_ = evidence.at;
+  furthest_ = std::max(furthest_.value_or(0), evidence.progress);
+  if (shows_outage(evidence)) available_ = evidence.at;
+}
+
+/// One period after the last input or progress, with a margin for a late timer.
+Time FinishLine::commit_due() const {
+  return std::max(terms_.input_stopped, progressed_) + terms_.commit_period * 5 / 4 + 1_s;
+}
+
+/// An application that has not caught up by then is stuck.
+Time FinishLine::deadline_for(const FinishEvidence& evidence) const {
+  if (shows_outage(evidence)) return std::max(commit_due(), progressed_ + terms_.kafka_within);
+  return std::max(commit_due(), std::max(progressed_, available_) + terms_.converge_within);
+}
+
+bool FinishLine::has_caught_up(const FinishEvidence& evidence) const {
+  const bool never_falls_silent =
+      evidence.last_activity > std::max(deadline_for(evidence), terms_.input_stopped + terms_.converge_within);
+  if (never_falls_silent) return false;
+  if (!evidence.obstacle) return true;
+  // In a run that goes on, the next input makes up for one missed commit.
+  return terms_.interim && evidence.obstacle->only_commits && evidence.still_commits && evidence.at > commit_due();
+}
 
 FinishLine::Step FinishLine::next(const FinishEvidence& evidence) {
+  note_progress(evidence);
   const Time now = evidence.at;
+  const Time deadline = deadline_for(evidence);
   const std::optional<Obstacle>& obstacle = evidence.obstacle;
-  if (evidence.progress > furthest_.value_or(evidence.progress)) progressed_ = now;
-  furthest_ = std::max(furthest_.value_or(0), evidence.progress);
-  const bool unavailable = obstacle && obstacle->is_outage();
-  if (unavailable) available_ = now;
-
-  const Time commit_due = std::max(terms_.input_stopped, progressed_) + terms_.commit_period * 5 / 4 + 1_s;
-  const Time deadline = std::max(commit_due, unavailable ? progressed_ + terms_.kafka_within
-                                                         : std::max(progressed_, available_) + terms_.converge_within);
-  const bool missed_commit =
-      terms_.interim && obstacle && obstacle->only_commits && evidence.still_commits && now > commit_due;
-  const bool endless = evidence.last_activity > std::max(deadline, terms_.input_stopped + terms_.converge_within);
-  caught_up_ = (obstacle && !missed_commit) || endless ? Time::never() : std::min(caught_up_, now);
+  caught_up_ = has_caught_up(evidence) ? std::min(caught_up_, now) : Time::never();
   if (caught_up_ == Time::never()) return now > deadline ? Step::kEnd : Step::kWait;
 
   const Time quiet_since = std::max(caught_up_, evidence.last_activity);

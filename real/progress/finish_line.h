@@ -43,15 +43,20 @@ class FinishLine {
 
   explicit FinishLine(const FinishTerms& terms) : terms_(terms), progressed_(terms.healed), available_(terms.healed) {}
 
-  /// Takes the evidence in the order of time. Asks for each judgement once, until there is new activity.
+  /// The evidence must ascend in time. Asks for each judgement once, until there is new activity.
   Step next(const FinishEvidence& evidence);
   /// Since when the application has been caught up; Time::never() if it is not.
   Time caught_up() const { return caught_up_; }
 
  private:
+  void note_progress(const FinishEvidence& evidence);
+  Time commit_due() const;
+  Time deadline_for(const FinishEvidence& evidence) const;
+  bool has_caught_up(const FinishEvidence& evidence) const;
   Step once(Step step, Time quiet_since);
 
   FinishTerms terms_;
+  std::optional<Time> latest_;  // of all evidence so far
   std::optional<int64_t> furthest_;
   Time progressed_;
   Time available_;  // Kafka, since then

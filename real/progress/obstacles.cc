@@ -27,21 +27,33 @@ std::optional<Obstacle> idle_worker(const Activity& activity, Time now) {
   return std::nullopt;
 }
 
+/// What keeps a service's process from serving, as a clause; "" if nothing does.
+std::string service_outage_text(const RecordedNode& node, const Activity::Process& process, Time now) {
+  constexpr Duration kStableAfter = 10_s;
+  if (!process.exit.empty()) return process.exit;
+  if (process.exits > 1 && now < process.started + kStableAfter) return "keeps exiting";
+  if (process.running && node.announces && !process.ready) return "has not become ready again";
+  return {};
+}
+
+/// What a worker that was working before has not done again, as a clause.
+std::string worker_absence_text(const RecordedNode& node, const Activity::Process& process) {
+  if (node.passive) return "has not resumed its work";
+  if (process.last_group.empty()) return "does not fetch again";
+  return fmt::format("has not rejoined the group '{}'", process.last_group);
+}
+
 /// A service is no code under test. One that a permanent fault keeps down matters only if the application is `stuck`.
 std::optional<Obstacle> unavailable_service(const Activity& activity, const Survey& survey, bool stuck) {
-  constexpr Duration kStableAfter = 10_s;
   for (NodeId node = 0; node < activity.nodes().size(); ++node) {
-    const RecordedNode& own = activity.nodes()[node];
-    const Activity::Process& process = activity.process(node);
+    const RecordedNode& service = activity.nodes()[node];
     const bool absent = std::ranges::count(survey.absent, node) != 0;
-    if (own.kind() != NodeKind::kService || (absent && !stuck)) continue;
-    const std::string state = absent                  ? "is down or cut off permanently"
-                              : !process.exit.empty() ? process.exit
-                              : process.exits > 1 && survey.at < process.started + kStableAfter ? "keeps exiting"
-                              : process.running && own.announces && !process.ready ? "has not become ready again"
-                                                                                   : "";
+    if (service.kind() != NodeKind::kService || (absent && !stuck)) continue;
+    const std::string state =
+        absent ? "is down or cut off permanently" : service_outage_text(service, activity.process(node), survey.at);
     if (!state.empty())
-      return Obstacle{.text = own.name + " " + state, .node = node, .blame = Blame::kService, .service = own.role};
+      return Obstacle{
+          .text = service.name + " " + state, .node = node, .blame = Blame::kService, .service = service.role};
   }
   return std::nullopt;
 }
@@ -139,10 +151,8 @@ std::optional<Obstacle> absent_worker(const Activity& activity, const std::vecto
   std::erase_if(absent, [&](NodeId node) { return substitutes[activity.nodes()[node].role] >= 0; });
   if (absent.empty()) return std::nullopt;
   const Activity::Process& process = activity.process(absent.front());
-  std::string text = activity.nodes()[absent.front()].name;
-  text += activity.nodes()[absent.front()].passive ? " has not resumed its work"
-          : process.last_group.empty()             ? " does not fetch again"
-                                       : fmt::format(" has not rejoined the group '{}'", process.last_group);
+  const RecordedNode& worker = activity.nodes()[absent.front()];
+  std::string text = worker.name + " " + worker_absence_text(worker, process);
   if (!process.last_partitions.empty()) text += "; it last had " + partition_names(process.last_partitions);
   return Obstacle{text, absent.front()};
 }

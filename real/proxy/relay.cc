@@ -104,7 +104,10 @@ struct Relay::Connection {
       from.forwarding = false;
       pump(from);
     };
-    due > relay.loop_.now() ? relay.loop_.call_at(due, next) : to.socket->write(from.queue.pop(), next);
+    if (due > relay.loop_.now())
+      relay.loop_.call_at(due, next);
+    else
+      to.socket->write(from.queue.pop(), next);
   }
 
   void close() const {
@@ -128,7 +131,10 @@ struct Relay::Connection {
     frame.protocol = protocol.get();
     const Action action = relay.rules_.decide(frame);
     from.dropping = action.treatment == Treatment::kDropped;
-    if (from.dropping) return void(drop_causes.insert(action.cause));
+    if (from.dropping) {
+      drop_causes.insert(action.cause);
+      return;
+    }
     if (action.rejection) protocol->reject(frame, *action.rejection);
     from.queue.push({relay.loop_.now() + action.delay, std::move(frame.bytes),
                      action.treatment == Treatment::kHeld ? action.cause : nullptr});
@@ -196,7 +202,10 @@ void Relay::connect(Connection& connection, std::vector<Endpoint> ways) {
 void Relay::add(Route route) { open_or_close(entrances_.emplace_back(Entrance{std::move(route)})); }
 
 void Relay::set_available(NodeId server, bool available) {
-  available ? void(available_.insert(server)) : void(available_.erase(server));
+  if (available)
+    available_.insert(server);
+  else
+    available_.erase(server);
   for (Entrance& entrance : entrances_) open_or_close(entrance);
 }
 

@@ -74,9 +74,9 @@ Time Record::first_fault() const {
 /// After the faults, one of the last few counts too, because a server may keep one dead connection in its pool.
 const InputEntry* Record::last_failed_request() const {
   constexpr size_t kRequestsOfRecovery = 10;
-  Time calm;
+  Time last_fault;
   for (const faults::LedgerEntry& fault : faults.ledger)
-    if (fault.started) calm = std::max(calm, fault.ended ? fault.end : fault.start);
+    if (fault.started) last_fault = std::max(last_fault, fault.ended ? fault.end : fault.start);
   std::map<std::pair<std::string_view, NodeId>, std::multimap<Time, const InputEntry*>> servers;
   for (const InputEntry& each : input)
     if (each.request && each.request->ended != Time::never() &&
@@ -85,7 +85,7 @@ const InputEntry* Record::last_failed_request() const {
   for (const auto& [server, requests] : servers) {
     size_t later = 0;
     for (auto each = requests.rbegin(); each != requests.rend() && later < kRequestsOfRecovery; ++each, ++later)
-      if (each->second->acknowledged == Time::never() && (later == 0 || each->first > calm)) return each->second;
+      if (each->second->acknowledged == Time::never() && (later == 0 || each->first > last_fault)) return each->second;
   }
   return nullptr;
 }

@@ -83,10 +83,10 @@ class FaultFreeRuns {
 
   FaultFreeBatch next_batch() const {
     FaultFreeBatch batch{without_faults_and_limits(outcome_.scenario), {{1, InputVariant::kAsGiven}}};
-    scenarios::Scenario& calm = batch.scenario;
-    if (!settings_.searches) calm.name = scenarios::as_scenario_name(calm.name + " without faults");
-    calm.reproduces = {.environment = given_.reproduces.environment};  // results may depend on it
-    calm.summary = "The runs without faults.";
+    scenarios::Scenario& fault_free = batch.scenario;
+    if (!settings_.searches) fault_free.name = scenarios::as_scenario_name(fault_free.name + " without faults");
+    fault_free.reproduces = {.environment = given_.reproduces.environment};  // results may depend on it
+    fault_free.summary = "The runs without faults.";
     if (can_shorten_to(kFewestRecords)) batch.longest_work = needs_.longest;
     if (kept_) return batch;
     if (spec() != nullptr) batch.inputs[2] = second_input_;
@@ -130,21 +130,21 @@ class FaultFreeRuns {
     return {};
   }
 
-  void judge_again(const scenarios::Scenario& calm) {
+  void judge_again(const scenarios::Scenario& fault_free) {
     std::vector<const scenarios::RunResult*> runs;
     for (const scenarios::RunResult& run : suite_.runs) runs.push_back(&run);
-    suite_.scenarios = {scenarios::judge(settings_.asked_of(calm), runs, true)};
+    suite_.scenarios = {scenarios::judge(settings_.asked_of(fault_free), runs, true)};
   }
 
   /// The steady runs get the results that both references give them.
-  void adopt(const scenarios::Scenario& calm, Learning learning) {
+  void adopt(const scenarios::Scenario& fault_free, Learning learning) {
     for (size_t i = 0; i < suite_.runs.size(); ++i) {
       const scenarios::RunResult observed = std::exchange(suite_.runs[i], learning.results.at(i));
       suite_.runs[i].path = observed.path;
       suite_.runs[i].wall_time = observed.wall_time;
       suite_.runs[i].options = observed.options;
     }
-    judge_again(calm);
+    judge_again(fault_free);
     // The wait at the end of a run follows from this, and only the first run is the same with a kept reference.
     if (const Record& first = records_.steady.front(); !given_.reproduces.mode.empty())
       learning.run.commit_interval = std::max(Activity::replay(first).commit_interval(), polling_period(first));
@@ -155,14 +155,17 @@ class FaultFreeRuns {
   }
 
   /// Learns nothing if the kept reference no longer holds.
-  void renew(const scenarios::Scenario& calm) {
-    auto renewed = renew_reference(calm, kept_.value().runs, records_.steady.front());
-    if (!renewed) return void(staleness_ = renewed.error());
+  void renew(const scenarios::Scenario& fault_free) {
+    auto renewed = renew_reference(fault_free, kept_.value().runs, records_.steady.front());
+    if (!renewed) {
+      staleness_ = renewed.error();
+      return;
+    }
     settings_.tell(fmt::format("The reference in {} still holds.", keeper_.path()));
     records_ = std::move(renewed->runs);
-    suite_.runs.push_back({.path = calm.path, .options = suite_.runs.front().options});
+    suite_.runs.push_back({.path = fault_free.path, .options = suite_.runs.front().options});
     ++suite_.planned;
-    adopt(calm, std::move(renewed->learning));
+    adopt(fault_free, std::move(renewed->learning));
     suite_.runs.back().caveats.push_back(fmt::format("This run is an earlier one, from {}.", keeper_.path()));
   }
 

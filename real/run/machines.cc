@@ -47,7 +47,10 @@ void VirtualMachines::power_off(NodeId node) {
 }
 
 void VirtualMachines::set_rule(DiskRule* rule, bool installed) {
-  installed ? rules_.push_back(rule) : void(std::erase(rules_, rule));
+  if (installed)
+    rules_.push_back(rule);
+  else
+    std::erase(rules_, rule);
   failures_ = 0;
   for (NodeId node = 0; node < record_->header.nodes.size(); ++node)
     network_.within(node, [&] {

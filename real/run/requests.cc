@@ -102,7 +102,10 @@ void RequestSender::poll() {
     }
     client.busy = true;
     client.received.clear();
-    site_.setup.requests[client.queue.front().input].encode ? connect(client) : run_command(client);
+    if (site_.setup.requests[client.queue.front().input].encode)
+      connect(client);
+    else
+      run_command(client);
   }
 }
 

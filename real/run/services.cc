@@ -152,7 +152,10 @@ void Services::wait_for(const std::string& subject, Duration limit,
   for (std::optional<Obstacle> found = obstacle(); found; found = obstacle()) {
     if (site_.now() > deadline)
       site_.fail(fmt::format("{} is not ready after {}: {}", subject, format_option(limit), found->text), found->node);
-    site_.setup.backlog ? site_.step(site_.now() + kReadinessPoll) : site_.pause(kReadinessPoll);
+    if (site_.setup.backlog)
+      site_.step(site_.now() + kReadinessPoll);
+    else
+      site_.pause(kReadinessPoll);
   }
 }
 

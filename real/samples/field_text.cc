@@ -59,11 +59,14 @@ void visit_json_scalars(std::string_view json, const Visit& visit) {
 }  // namespace
 
 void FieldPlace::replace(std::string& record, std::string_view value) const {
-  if (syntax == Syntax::kAvroString)
-    return void(record.replace(begin, size, verify::encode_avro_long(std::ssize(value)).append(value)));
-  if (syntax == Syntax::kAvroInteger)
-    return void(
-        record.replace(begin, size, verify::encode_avro_long(std::strtoll(std::string(value).c_str(), nullptr, 10))));
+  if (syntax == Syntax::kAvroString) {
+    record.replace(begin, size, verify::encode_avro_long(std::ssize(value)).append(value));
+    return;
+  }
+  if (syntax == Syntax::kAvroInteger) {
+    record.replace(begin, size, verify::encode_avro_long(std::strtoll(std::string(value).c_str(), nullptr, 10)));
+    return;
+  }
   const bool json = syntax == Syntax::kJsonString;
   const char mark = json ? '\\' : escape;
   std::string spelled;

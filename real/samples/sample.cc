@@ -106,7 +106,10 @@ tl::expected<std::vector<Sample>, std::vector<scenarios::Problem>> read_samples(
   std::vector<OriginalSample> originals;
   for (const InputSpec& input : inputs) {
     tl::expected<OriginalSample, scenarios::Problem> original = read_original_sample(input);
-    original ? originals.push_back(std::move(*original)) : problems.push_back(original.error());
+    if (original)
+      originals.push_back(std::move(*original));
+    else
+      problems.push_back(original.error());
   }
   const auto repetition = std::make_shared<const SampleRepetition>(plan_repetition(originals));
   std::vector<Sample> samples;

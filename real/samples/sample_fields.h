@@ -11,8 +11,8 @@
 namespace wavetank::real {
 
 struct OriginalRecord : SavedRecord {
-  std::optional<FieldPlace> id = {};      ///< in the value
-  std::optional<FieldPlace> key_id = {};  ///< in the key, if that changes too
+  std::optional<FieldPlace> id = {};      ///< where the value has the id that each repetition changes
+  std::optional<FieldPlace> key_id = {};  ///< where the key has that id; none: the key stays as it is
   struct EventTime {
     FieldPlace place;
     SampleTime time;

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "env/check.h"
 #include "real/run/machines.h"
 #include "scenarios/coverage.h"
 #include "scenarios/unconfirmed.h"
@@ -46,6 +47,7 @@ void Agenda::note(TrialOutcome outcome) {
 }
 
 void Agenda::conclude(size_t index, State state, std::string reason, std::vector<scenarios::KnownFailure> known) {
+  CHECK(index < outcomes_.size(), "trial {} is not on the agenda", index);
   outcomes_[index].known = std::move(known);
   outcomes_[index].state = state;
   outcomes_[index].reason = std::move(reason);
@@ -103,6 +105,7 @@ std::optional<size_t> Agenda::draw_parent() {
 void Agenda::add_combination(size_t first, size_t second) {
   trials_.push_back(combined(trials_[first], trials_[second], profile_, random_));
   outcomes_.emplace_back();
+  CHECK(outcomes_.size() == trials_.size(), "each trial has one outcome");
 }
 
 void Agenda::add_combinations(size_t count) {

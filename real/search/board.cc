@@ -3,6 +3,7 @@
 
 #include <tuple>
 
+#include "env/check.h"
 #include "real/host/shared_value.h"
 
 namespace wavetank::real {
@@ -16,6 +17,11 @@ Result<TrialBoard> TrialBoard::create() {
   board.reports_ = std::move(*file);
   board.shared_ = std::move(*shared);
   return board;
+}
+
+std::atomic<bool>& TrialBoard::flag_of(size_t trial) const {
+  CHECK(trial < kMostTrials, "trial {} is beyond the board", trial);
+  return shared_->claimed[trial];
 }
 
 void TrialBoard::report(uint64_t run, const TrialOutcome& outcome) const {

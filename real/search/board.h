@@ -19,10 +19,10 @@ class TrialBoard {
 
   static Result<TrialBoard> create();
 
-  /// False if someone has it already.
-  bool claim(size_t trial) const { return !shared_->claimed[trial].exchange(true); }
-  void give_back(size_t trial) const { shared_->claimed[trial] = false; }
-  bool is_claimed(size_t trial) const { return shared_->claimed[trial]; }
+  /// False if the trial is already claimed.
+  bool claim(size_t trial) const { return !flag_of(trial).exchange(true); }
+  void give_back(size_t trial) const { flag_of(trial) = false; }
+  bool is_claimed(size_t trial) const { return flag_of(trial); }
   /// While the cores are overloaded, runs begin only trials that mostly wait.
   void set_overloaded(bool overloaded) const { shared_->overloaded = overloaded; }
   bool is_overloaded() const { return shared_->overloaded; }
@@ -37,6 +37,8 @@ class TrialBoard {
     std::atomic<bool> overloaded;
     std::array<std::atomic<bool>, kMostTrials> claimed;
   };
+
+  std::atomic<bool>& flag_of(size_t trial) const;
 
   std::shared_ptr<Shared> shared_;
   Spool reports_;

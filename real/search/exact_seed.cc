@@ -28,7 +28,9 @@ bool is_stand_in(const Experiment& experiment, const RealOptions& options) {
   return options.kafka.java.empty() && !experiment.setup().roster.nodes_of("broker").empty();
 }
 
-/// The date differs in virtual time, so a result that holds today's date would be wrong there without any fault.
+/// The date differs in virtual time, so a result that holds today's date would be wrong there without any fault. That
+/// damages nearly all results, and a fault rarely does, so over 90 % count as another failure unless the original had
+/// as many.
 bool is_same_failure(const scenarios::RunResult& run, const scenarios::RunResult& original) {
   const auto ruins_most = [](const scenarios::RunResult& each) {
     return std::ranges::any_of(each.findings, [&](const Finding& finding) {

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <set>
 
+#include "env/check.h"
 #include "real/search/adapter.h"
 #include "real/search/breadth.h"
 #include "scenarios/coverage.h"
@@ -52,6 +53,7 @@ FaultSet generate_faults(const SearchSubject& subject, const SearchScope& scope,
 }
 
 FaultSet shard_of(FaultSet set, uint32_t shard, uint32_t shards) {
+  CHECK(shard >= 1 && shard <= shards, "there is no shard {}/{}", shard, shards);
   const auto is_foreign = [&](const CellName& cell) {
     return mix64(hash_name(cell.target + "/" + cell.kind)) % shards != shard - 1;
   };

@@ -69,21 +69,21 @@ Result<std::vector<scenarios::SearchedFault>> search_outages(SearchContext& stan
                          standard.agenda.outcome(static_cast<size_t>(same - tried.begin())).state != State::kNotTried;
     if (number++ % settings.shards == settings.shard - 1 && !is_done) trials.push_back(std::move(trial));
   }
-  Result<SearchContext> own = open_search(standard.subject, settings, {std::move(trials)});
-  if (!own) return tl::unexpected(own.error());
-  own->refusals = standard.refusals;
-  own->has_told_refusal = standard.has_told_refusal;
-  if (settings.max_fail > 0 && own->agenda.standard_count() > 0)
-    own->tell(fmt::format("Trying {}, for up to {}.", quantity(own->agenda.standard_count(), "long outage"),
-                          format_option(settings.outage_budget)));
+  Result<SearchContext> outages = open_search(standard.subject, settings, {std::move(trials)});
+  if (!outages) return tl::unexpected(outages.error());
+  outages->refusals = standard.refusals;
+  outages->has_told_refusal = standard.has_told_refusal;
+  if (settings.max_fail > 0 && outages->agenda.standard_count() > 0)
+    outages->tell(fmt::format("Trying {}, for up to {}.", quantity(outages->agenda.standard_count(), "long outage"),
+                              format_option(settings.outage_budget)));
   const std::optional<Duration> standard_time = standard.result.summary.standard_time;
-  std::swap(own->result, standard.result);
-  BranchSearch(*own).run();
-  std::swap(own->result, standard.result);
+  std::swap(outages->result, standard.result);
+  BranchSearch(*outages).run();
+  std::swap(outages->result, standard.result);
   standard.result.summary.standard_time = standard_time;
-  std::vector<scenarios::SearchedFault> faults = own->agenda.summary().faults;
-  const bool interrupted = own->is_interrupted();
-  faults.resize(own->agenda.standard_count());
+  std::vector<scenarios::SearchedFault> faults = outages->agenda.summary().faults;
+  const bool interrupted = outages->is_interrupted();
+  faults.resize(outages->agenda.standard_count());
   for (scenarios::SearchedFault& fault : faults)
     if (fault.state == State::kNotTried && standard.result.failures.empty()) {
       fault.standard = false;

@@ -1,4 +1,16 @@
-// The search for a fault under which a real application fails: the standard set, long outages, and then combinations.
+// The search for a fault under which a real application fails.
+//
+// The generator derives the trials from the profile of the fault-free runs. The search tries them in three stages:
+//   1. The standard set has each kind of fault on each node, step and change of ownership, such as "all workers are
+//      killed". A quick search ends after its first 25 or so, and a shard takes only some of its cells.
+//   2. Long outages outlast the clients' timeouts: a delivery timeout of 2min gets an outage of 2min30s. They need
+//      virtual time, and have their own budget.
+//   3. Combinations use the rest of the budget. Each adds a further fault to a trial that has passed, as in "all
+//      workers are killed; 300ms later, every broker is down for 20s".
+//
+// In wall time, one run takes many trials in a row and shortens their waits. In virtual time, the trials are branches
+// of a common start. Either way, a failure is reported with a run of its own, whose scenario becomes the reproducer.
+// The search ends after `max_fail` failures, at its deadline, or when no trial is left.
 #pragma once
 
 #include <functional>

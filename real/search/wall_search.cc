@@ -8,6 +8,7 @@
 #include <cmath>
 #include <map>
 
+#include "env/check.h"
 #include "env/counted.h"
 #include "real/host/load.h"
 #include "real/search/campaign.h"
@@ -76,17 +77,18 @@ class Search {
       if (agenda_.outcome(index).state != State::kNotTried || !agenda_.trials()[index].standard) board_.claim(index);
   }
 
-  /// Each open trial takes its own waiting, and as much besides as the finished ones did.
+  /// Estimates the standard set's duration: each untried fault's waiting time plus the mean overhead so far. A trial
+  /// that is running counts half.
   std::string estimate() const {
     if (timed_trials_ == 0 || result_.summary.standard_time) return {};
     Duration sum;
     Duration longest;
     for (size_t index = 0; index < agenda_.generated_count(); ++index) {
       if (agenda_.outcome(index).state != State::kNotTried || !agenda_.trials()[index].standard) continue;
-      const Duration own =
+      const Duration remaining =
           (waiting_time(agenda_.trials()[index]) + overhead_ / timed_trials_) / (board_.is_claimed(index) ? 2 : 1);
-      sum += own;
-      longest = std::max(longest, own);
+      sum += remaining;
+      longest = std::max(longest, remaining);
     }
     // Runs are added until the cores are busy.
     const int64_t runs =
@@ -231,6 +233,7 @@ class Search {
   }
 
   void take_ending(const scenarios::ChildEnding& ending) {
+    CHECK(runs_.contains(ending.token), "each run ends once");
     const Run run = runs_.extract(ending.token).mapped();
     const std::string trouble = ending.answered ? std::string(ending.answer.text()) : ending.trouble;
     if (agenda_.outcome(run.trial).state != State::kNotTried || !agenda_.outcome(run.trial).reason.empty()) return;
@@ -243,8 +246,8 @@ class Search {
   void abandon_shape(ClusterShape shape, const std::string& trouble) {
     const Profile& profile = subject_.profile;
     const bool reduced = shape.brokers < profile.brokers;
-    const bool own = shape == ClusterShape{profile.workers, profile.brokers};
-    if (own && std::exchange(subject_.divisible, false))
+    const bool is_scenarios_shape = shape == ClusterShape{profile.workers, profile.brokers};
+    if (is_scenarios_shape && std::exchange(subject_.divisible, false))
       return result_.summary.limits.push_back(
           fmt::format("Each fault needed a run of its own, because with a pause in the input, {}.", trouble));
     context_.note_broken_shape(shape, trouble);

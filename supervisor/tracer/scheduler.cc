@@ -7,6 +7,8 @@
 namespace wavetank::supervisor {
 namespace {
 
+// These rates are chosen, and describe no real machine. Each is a multiple of the one before, because charge() tests
+// one random number against all three: a stall then always ends the thread's turn.
 // On average, one call in so many is followed by:
 constexpr uint64_t kCallsPerSwitch = 16;
 constexpr uint64_t kCallsPerThreadStall = 64;     // as if it were computing or preempted
@@ -39,7 +41,11 @@ void Scheduler::arm(Thread& thread) {
   timeline_.at(thread.wake_at, [this, &thread] {
     if (thread.queued_at > timeline_.now()) return;
     thread.queued_at = Time::never();
-    if (thread.waiting) thread.wake_at <= timeline_.now() ? wake(thread) : arm(thread);
+    if (!thread.waiting) return;
+    if (thread.wake_at <= timeline_.now())
+      wake(thread);
+    else
+      arm(thread);
   });
 }
 
@@ -110,6 +116,7 @@ bool Scheduler::charge(Thread& thread) {
   Process& process = *thread.process;
   if (process.is_harness) return true;
   timeline_.advance_to(timeline_.now() + draw(random_, 1_us, 10_us));
+  static_assert(kCallsPerProcessStall % kCallsPerThreadStall == 0 && kCallsPerThreadStall % kCallsPerSwitch == 0);
   const uint64_t lot = random_.next();
   if (lot % kCallsPerProcessStall == 0) {
     process.stalled = true;

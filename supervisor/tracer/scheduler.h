@@ -1,4 +1,15 @@
 // Scheduler: chooses the thread that runs next, charges for its work, and advances time when all threads wait.
+//
+// One thread runs at a time, from one trapped system call to the next. Every choice below is drawn from the seed:
+//   - The harness runs first and costs no time, so a kill that is planned for 3 s happens at exactly 3 s.
+//   - Each call of a program costs 1 to 10 microseconds, however long the thread has computed before it.
+//   - After some calls, the next thread is drawn from all runnable ones, so two threads that write interleave.
+//   - After a few, the thread or its whole process stalls, so the request of another worker can overtake its own.
+//   - If no thread is runnable, the clock jumps to the next entry of the timeline. A sleep of an hour thus takes no
+//     wall time if all other threads wait too.
+//
+// A thread whose call would block stays stopped. It becomes runnable at its timeout, when a descriptor that it watches
+// is ready, or through wake(), and its call is then handled again.
 #pragma once
 
 #include <vector>

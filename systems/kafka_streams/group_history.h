@@ -22,7 +22,8 @@ namespace wavetank::kafka_streams {
 /// For exactly-once. The model writes such a store to disk only when it closes it, so the engine finds no file to wipe.
 class UncleanStores {
  public:
-  /// Takes every event. True if it begins the restore of such a store, for which no wipe was reported.
+  /// Must see every event of the run. Returns true if `event` begins the restore of a store that the instance's
+  /// previous process left open, and no event has reported that the store was wiped.
   bool discards(const Event& event) {
     const int64_t id = event.values[0];
     if (kInstanceStarted.matches(event)) {

@@ -9,7 +9,7 @@ mkdir -p "$out/corpus"
 
 # The first bytes of each target's inputs.
 declare -A letters=([text]=sudc [events]=fnj [wire]=kw [record]=r [sample]=i [scenario]=yg [recipe]=p [deployment]=DPY
-  [sql]=q [measured]=m [kept]=eo [avro]=aR [traffic]=ShHl)
+  [sql]=q [measured]=m [kept]=eo [avro]=aR [traffic]=ShHTl)
 # The longest input of a target, if its files do not fit into 512 bytes.
 declare -A lengths=([scenario]=2048 [recipe]=4096 [deployment]=4096 [sql]=2048 [measured]=12288 [avro]=1024)
 seconds=${1:-60}
@@ -35,7 +35,8 @@ unit text env/*.cc faults/selector.cc oracle/events/*.cc reports/{json_schema,js
 unit wire real/kafka/{batches,clients,definitions,description,messages,operations,protocol,wire}.cc \
   real/record/{configuration_files,file,gzip_file,record,secrets,steps}.cc real/progress/{activity,log_errors,obstacles}.cc \
   real/proxy/{input_ids,service_protocol}.cc
-unit sample real/samples/{avro_*,field_text,json_records,sample*,schema*,unique_ids}.cc real/spec/*.cc real/services/recipe.cc
+unit sample real/samples/{avro_*,field_text,json_records,sample*,schema*,unique_ids}.cc real/spec/*.cc \
+  real/services/{recipe,stores}.cc
 unit dumps verify/sources/{avro_*,base64,cells,console_dump,json_*}.cc
 unit adapters real/adapters/adapters.cc real/kafka/analysis/{analysis,input_steps,obstacles,tracker}.cc \
   real/flink/analysis/{analysis,events,tracker}.cc
@@ -89,6 +90,7 @@ seeds=(
   $'S\x16SET order-10\x0401 \x0f{"id":7}\x1eb3JkZXItMTAwMQ=='
   $'h\x20POST /subjects/s/versions HTTP/1.1\r\nContent-Length: 20\r\n\r\n{"schema":"\\"int\\""}GET /subjects HTTP/1.1\r\n\r\n'
   $'H\x08HTTP/1.1 103 Hints\r\n\r\nHTTP/1.1 200\r\nTransfer-Encoding: chunked\r\n\r\n2\r\nok\r\n0\r\n\r\n'
+  $'Tid,note\n1,"a""b"\n' $'T[\n {"id": 1},\n {"id": 2}\n]'
   $'l12:00:01 ERROR send failed\n\tat shop.Main.run(Main.java:7)'
   $'l<args>\n-Xmx1g </args>\njava.home=/opt/jdk\njava.class.path=shop.jar\nshop.Main source: file:/shop.jar\n'
 )

@@ -10,6 +10,7 @@
 #include "real/run/class_archives.h"
 #include "real/run/http_session.h"
 #include "real/samples/schema_registry.h"
+#include "real/services/stores.h"
 #include "tests/fuzz/readers.h"
 
 namespace wavetank {
@@ -74,6 +75,11 @@ void fuzz_http_reply(std::string_view bytes) {
   CHECK(reply.state() != real::HttpReply::State::kOpen, "a reply outlasts its stream");
 }
 
+/// What a store's command prints, or a file of results holds.
+void fuzz_rows(std::string_view text) {
+  for (const char* format : {"jsonl", "csv", "tsv", "lines"}) (void)real::rows_in_text(text, format);
+}
+
 void fuzz_log(std::string_view text) {
   (void)real::is_stack_frame(text);
   (void)real::reports_failure(text);
@@ -87,6 +93,7 @@ void fuzz_traffic(char letter, std::string_view bytes) {
   if (letter == 'h') fuzz_http_requests(bytes);
   if (letter == 'R') fuzz_registry(bytes);
   if (letter == 'H') fuzz_http_reply(bytes);
+  if (letter == 'T') fuzz_rows(bytes);
   if (letter == 'l') fuzz_log(bytes);
 }
 

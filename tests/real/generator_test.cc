@@ -150,6 +150,20 @@ TEST(Generator, a_store_that_never_syncs_loses_power_early_and_wall_time_lists_t
   EXPECT_TRUE(cell.applies);
 }
 
+TEST(Generator, disk_faults_go_only_to_the_roles_that_write_files) {
+  const auto rows_with_disk_faults = [](const SearchSubject& subject) {
+    std::set<std::string> rows;
+    for (const Trial& trial : generate_faults(subject, {.virtual_time = true}).trials)
+      if (trial.cell.kind == column::kPower || trial.cell.kind == column::kDisk) rows.insert(trial.cell.target);
+    return rows;
+  };
+  SearchSubject subject = task_queue_subject();
+  EXPECT_EQ(rows_with_disk_faults(subject), (std::set<std::string>{"all of queue", "one of queue"}));
+  subject.profile.role("queue")->writes = false;
+  subject.profile.role("api")->writes = true;
+  EXPECT_EQ(rows_with_disk_faults(subject), (std::set<std::string>{"api"}));
+}
+
 TEST(Generator, all_brokers_go_down_together_but_never_lose_power_together) {
   const SearchSubject subject = transactional_subject();
   const FaultSet set = generate_faults(subject, {.virtual_time = true});

@@ -183,6 +183,10 @@ class WholeSearchTest(unittest.TestCase):
     def test_only_an_outage_that_the_user_wants_to_survive_fails(self):
         self.assertEqual(self.outages(6, "--delivery-timeout-ms, 150000", "--longest-outage=2min")[0], ["passed"] * 3)
         self.assertIn("needs --longest-outage 3min", " ".join(self.text.split()))
+        self.outages(1, "--delivery-timeout-ms, 150000", "--longest-outage=3min")
+
+    def test_the_longest_outage_also_finds_a_timeout_that_no_setting_shows(self):
+        self.assertEqual(set(self.outages(6, "--hidden-timeout, 150000", "--longest-outage=2min")[0]), {"passed"})
         self.outages(1, "--hidden-timeout, 150000", "--longest-outage=3min")
 
     def test_outages_have_a_budget_of_their_own(self):

@@ -30,7 +30,8 @@ std::string rebalance_timeout_of(const Exchange& request) {
   return timeout.starts_with('-') ? "" : timeout;
 }
 
-/// Other libraries have a setting of their own for the rebalance timeout, or send the session timeout.
+/// Whether the rebalance timeout in this library's JoinGroup is its max.poll.interval.ms. Other libraries send a
+/// separate setting there, or the session timeout.
 bool sends_poll_interval(const std::string& library) {
   constexpr std::string_view kLibraries[] = {"apache-kafka-java", "librdkafka", "rust-rdkafka", "confluent-kafka",
                                              "kafka-python"};

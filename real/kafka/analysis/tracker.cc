@@ -28,7 +28,11 @@ void KafkaTracker::apply(const Exchange& exchange) {
   if (exchange.api == "ListOffsets" && !exchange.reply) apply_offset_poll(exchange);
   if (is_commit(exchange) && !exchange.reply && !job().takes_checkpoints)
     state_.commits[{exchange.connection, exchange.api}].push_back(exchange.at);
-  if (!exchange.group.empty()) exchange.reply ? apply_group_reply(exchange) : apply_group_request(exchange);
+  if (exchange.group.empty()) return;
+  if (exchange.reply)
+    apply_group_reply(exchange);
+  else
+    apply_group_request(exchange);
 }
 
 void KafkaTracker::apply_topics(const Exchange& exchange) {

@@ -50,8 +50,8 @@ class LossReview {
     }
     if (Explanation found = unfinished_at_end()) return found;
     if (Explanation found = skipped_on_replay()) return found;
-    if (end_ != nullptr && trail_.adjacent(commit_.by, true) == nullptr)
-      return std::nullopt;  // it may have been retrying
+    // A process that ended without writing a later result may still have been retrying this one.
+    if (end_ != nullptr && trail_.adjacent(commit_.by, /*later=*/true) == nullptr) return std::nullopt;
     return blocked_output();
   }
 

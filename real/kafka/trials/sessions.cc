@@ -100,7 +100,10 @@ void SessionShortcut::operator()(bool enabled) {
     member.silent_since = silent ? std::min(member.silent_since, site_.now()) : Time::never();
     const Time eviction = enabled && silent ? eviction_time(member) : Time::never();
     const bool evicts = site_.now() >= eviction;
-    evicts ? evict(member) : site_.wake_at(eviction);
+    if (evicts)
+      evict(member);
+    else
+      site_.wake_at(eviction);
     each = evicts || site_.now() > member.heard + profile_.session ? members_.erase(each) : std::next(each);
   }
 }

@@ -1,6 +1,6 @@
 // Results are damaged before they are masked or grouped, so the test covers those guesses. A copy holds only the
 // damaged result, its neighbours and the results that could hide the damage, so a large output costs no more.
-#include "real/compare/sight.h"
+#include "real/compare/self_test.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -31,15 +31,15 @@ std::string either_of(std::vector<std::string> words) {
   return fmt::format("{} or {}", fmt::join(words, ", "), last);
 }
 
-class SightTest {
+class SelfTester {
  public:
-  SightTest(const JudgedOutput& output, const InputIndex& input)
+  SelfTester(const JudgedOutput& output, const InputIndex& input)
       : output_(output), reference_(output.reference), input_(input) {
     for (const Row& row : reference_.all)
       if (row.record->current) rows_.push_back(&row);
   }
 
-  Sight run() {
+  SelfTestResult run() {
     std::set<size_t> victims{0, rows_.size() / 2, rows_.size() - 1};
     if (const std::optional<size_t> update = first_replaced()) victims.insert(*update);
     for (const size_t victim : victims) damage(victim);
@@ -201,9 +201,9 @@ class SightTest {
 
 }  // namespace
 
-Sight test_sight(const JudgedOutput& output, const InputIndex& input) {
+SelfTestResult run_self_test(const JudgedOutput& output, const InputIndex& input) {
   if (!output.reference.doubt.empty()) return {"", output.reference.doubt};
-  if (!output.reference.expected.empty()) return SightTest(output, input).run();
+  if (!output.reference.expected.empty()) return SelfTester(output, input).run();
   return {"", output.dead_letters ? ""
                                   : "it had no results without faults; check its name and the logs that --keep saves, "
                                     "raise `settle` if they come late, or set `guarantee: none`"};

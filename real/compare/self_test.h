@@ -7,7 +7,7 @@
 
 namespace wavetank::real {
 
-struct Sight {
+struct SelfTestResult {
   /// "the comparison would detect a lost, duplicated or altered result; it cannot see `at` (a timestamp)". Empty if the
   /// output has no reference to damage.
   std::string line;
@@ -19,6 +19,6 @@ struct Sight {
 
 /// Drops, repeats and alters results at the start, in the middle and at the end of copies of the reference, and judges
 /// each copy like the output of a run.
-Sight test_sight(const JudgedOutput& output, const InputIndex& input);
+SelfTestResult run_self_test(const JudgedOutput& output, const InputIndex& input);
 
 }  // namespace wavetank::real
