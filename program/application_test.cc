@@ -48,6 +48,7 @@ class ApplicationTest {
   /// Fails if a record or the reference cannot be read, or `keep` fails.
   Result<scenarios::SuiteResult> run(const KeepScenario& keep, std::string& remark, std::string& next_step) {
     if (const Result<void> prepared = prepare(); !prepared) return tl::unexpected(prepared.error());
+    if (request_.command != Command::kReplay) withdraw_measured_verdict(scenario_);
     Result<real::FaultFreeOutcome> made = real::run_without_faults(scenario_, fault_free_settings(), *keeper_);
     if (!made) return tl::unexpected(made.error());
     fault_free_ = std::move(*made);

@@ -198,6 +198,19 @@ std::string Measurements::sql_script() const { return path_member(*this, "sql_sc
 std::string Measurements::deployment() const { return text_member(document, "deployment"); }
 std::string Measurements::verdict() const { return escape::excerpt(text_member(document, "verdict"), 400); }
 
+void withdraw_measured_verdict(const scenarios::Scenario& scenario) {
+  const std::string path = measurements_beside(scenario.path);
+  if (!scenario.reproduces.build.empty() || !begins_with_schema(path, kMeasurementsSchema)) return;
+  Result<Measurements> earlier = read_measurements(path);
+  if (!earlier) return;
+  for (reports::JsonMember& member : std::get<reports::JsonValue::Object>(earlier->document.value))
+    if (member.name == "verdict")
+      member.value = {std::string("Real test: no verdict, because the latest test did not finish.")};
+  io::release_input(path);
+  if (const Result<void> written = io::write_file(path, reports::to_text(earlier->document)); !written)
+    fmt::print(stderr, "warning: {}\n", escape::terminal(written.error().message));
+}
+
 std::string leave_measurements(const scenarios::Scenario& scenario, const real::Record& fault_free,
                                const scenarios::SuiteResult& suite) {
   if (fault_free.header.flink_version.empty() || !scenario.reproduces.build.empty() || suite.interrupted) return {};

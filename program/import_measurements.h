@@ -25,6 +25,9 @@ struct Measurements {
   std::string verdict() const;
 };
 
+/// Removes an earlier test's verdict from NAME.measured.json, so that it does not outlive a test that stops early.
+void withdraw_measured_verdict(const scenarios::Scenario& scenario);
+
 /// Writes NAME.measured.json beside the scenario NAME.yaml of a Flink job, from one of its fault-free runs and the
 /// result of its whole test. Returns the lines with which a passing test ends. Does nothing for another application, a
 /// reproducer or a test without a verdict, and only warns if it may not write the file.

@@ -170,7 +170,8 @@ void describe_test(CLI::App& command, TestRequest& own, Request& request, Option
       "  wavetank test wavetank-test.yaml --html report.html\n"
       "\n"
       "Exit codes:\n"
-      "  0 passed   1 failed   2 usage or set-up error   3 internal error   6 inconclusive   130 interrupted");
+      "  0 passed   1 failed   2 usage or set-up error   3 internal error   4 not deterministic\n"
+      "  6 inconclusive   130 interrupted");
 }
 
 std::string check_test(const Request& request, const TestRequest& own) {

@@ -34,7 +34,7 @@ real_short() {
   step "the recipe of Redis, under a kill" python3 -B tests/real/recipes_test.py build/release/wavetank -k redis || return 1
   step "a kill, on a real Kafka" python3 -B tests/real/kafka_test.py build/release/wavetank \
     KafkaTest.test_a_kill_within_a_transaction_loses_and_duplicates_nothing || return 1
-  step "the README's failure and its replay, in virtual time" python3 -B tests/real/kafka_test.py build/release/wavetank \
+  step "the manual's failure and its replay, in virtual time" python3 -B tests/real/kafka_test.py build/release/wavetank \
     KafkaTest.test_the_failure_of_the_readme_is_exact_and_replays || return 1
   step "a search that branches" python3 -B tests/real/kafka_test.py build/release/wavetank \
     KafkaTest.test_a_search_in_virtual_time_branches_and_its_failure_is_that_of_a_fresh_run
@@ -91,7 +91,7 @@ real() {
       --failures '' --html "build/real/$example.html" || status=1
   done
   step "faults and errors, on a real Kafka" python3 -B tests/real/kafka_test.py "$program" || status=1
-  step "the tutorial and the README's failure" python3 -B tests/docs/examples.py --real build/release || status=1
+  step "the tutorial and the manual's failure" python3 -B tests/docs/examples.py --real build/release || status=1
   say "Reports: build/real/*.html"
   return "$status"
 }

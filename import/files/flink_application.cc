@@ -328,6 +328,8 @@ bool describes_image(const std::string& variable) {
 Result<FlinkApplication> read_flink_application(const std::string& path, const std::string& selected) {
   const Result<TextFile> file = read_text_file(path);
   if (!file) return tl::unexpected(file.error());
+  const auto says_nothing = [](const std::string& line) { return stripped(line).empty() || stripped(line)[0] == '#'; };
+  if (std::ranges::all_of(lines_of(file->text), says_nothing)) return FlinkApplicationReader(RealInputs(), {}).read();
   const Result<RealInputs> inputs = read_inputs(flink_importer(), {path}, {selected});
   if (!inputs) return tl::unexpected(inputs.error());
   if (!is_manifest(*file) && inputs->settings.all().empty())

@@ -42,8 +42,9 @@ struct TestedOperator {
   std::string name() const { return safe_text(described["name"]); }
 };
 
-std::optional<TestedState> state_of_task(const Json& subtasks, const std::string& task) {
+std::optional<TestedState> state_of_task(const Json& subtasks, const std::string& task, double records) {
   TestedState total;
+  bool has_collections = false;
   for (const Json& subtask : subtasks.items()) {
     if (subtask["id"].text() != task) continue;
     const std::vector<Json> samples = subtask["state"].items();
@@ -54,7 +55,10 @@ std::optional<TestedState> state_of_task(const Json& subtasks, const std::string
       per_key.insert(amount(sample["bytes"]) / std::max(1.0, amount(sample["keys"])));
     }
     total.grows |= !per_key.empty() && *per_key.rbegin() > kSteadyStateRange * *per_key.begin();
+    has_collections |= is_true(subtask["collections"]);
   }
+  // With so few records for each key, a list or a map had no opportunity to grow.
+  total.grows |= has_collections && records <= 2 * kSteadyStateRange * total.keys;
   return total.keys > 0 && total.bytes > 0 ? std::optional(total) : std::nullopt;
 }
 
@@ -191,7 +195,7 @@ class ChainReader {
     if (op.inputs.empty()) chain.records_in = op.out;
     chain.topics.assign(op.topics.begin(), op.topics.end());
     if (begins_task) {
-      chain.state = state_of_task(subtasks_, op.task);
+      chain.state = state_of_task(subtasks_, op.task, op.in);
       chain.keyed = chain.state || keyed_tasks_.contains(op.task) ||
                     (op.in == 0 && std::ranges::count(chain.vertex.inputs, "HASH", &FlinkInput::ship_strategy) != 0);
       chain.cost = cost_of_task(timed_, id, op.inputs.empty());

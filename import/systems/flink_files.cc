@@ -59,7 +59,8 @@ Result<bool> recognises_flink_options(const TextFile& file) {
     return std::ranges::none_of(all, is_helm_value) && std::ranges::any_of(all, [](const Property& option) {
              return Configuration::reads_value_of(option.key) ||
                     is_among(option.key.substr(0, option.key.find('.')),
-                             "jobmanager taskmanager execution state pipeline table");
+                             "jobmanager taskmanager execution state pipeline table classloader metrics python rest") ||
+                    option.key.starts_with("env.java.");
            });
   });
 }

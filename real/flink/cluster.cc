@@ -75,7 +75,7 @@ EventReader flink_event_reader(bool job_manager) {
 class FlinkControl final : public Output, private BuiltInServer {
  public:
   FlinkControl(Site& site, const FlinkSpec& spec, const faults::FaultPlan& plan)
-      : site_(site), facts_(with_rescale_slots(spec.facts, plan)) {
+      : site_(site), facts_(with_rescale_slots(spec.facts, plan)), own_threshold_(own_inline_threshold(spec)) {
     std::filesystem::create_directory(folder_);
     write_job_files(spec, site.setup.role_of(coordinator_)->command.directory);
     site.cluster.set_server(store_, this);
@@ -191,14 +191,19 @@ class FlinkControl final : public Output, private BuiltInServer {
       wanted = fmt::format(" execution.checkpointing.interval={}ms execution.checkpointing.min-pause={}ms", interval_ms,
                            pause_ms);
     // The search has a fault for local folders only if the settings show one.
-    if (const std::string local = contents_of(folder_ / "local-folder"); !local.empty() && !facts_.local_folders)
-      wanted += " " + local;
+    const std::string local = contents_of(folder_ / "local-folder");
+    if (!local.empty() && !facts_.local_folders) wanted += " " + local;
+    // Offsets alone stay in the metadata in production too, where the loss of a TaskManager's folder does no harm.
+    if ((facts_.local_folders || !local.empty()) && !own_threshold_.empty() &&
+        contents_of(folder_ / "stateful").empty())
+      wanted += " " + own_threshold_;
     if (slots > facts_.slots * facts_.taskmanagers) wanted += fmt::format(" taskmanager.numberOfTaskSlots={}", slots);
     if (!wanted.empty()) abandon(std::string(kCodeOverrides) + wanted);
   }
 
   Site& site_;
   FlinkFacts facts_;  // with the timers of the submitted job
+  std::string own_threshold_;
   std::filesystem::path folder_ = site_.shared_folder() / ".flink-store";
   NodeId coordinator_ = site_.setup.roster.nodes_of("coordinator").at(0);
   NodeId store_ = site_.setup.roster.nodes_of("store").at(0);

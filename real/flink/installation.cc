@@ -82,7 +82,7 @@ std::filesystem::path java_tools(const std::string& java) {
   return std::filesystem::canonical(java, ignored).parent_path();
 }
 
-/// Without a version if the folder holds no Flink.
+/// The result's `version` is empty if the folder holds no Flink.
 FlinkInstallation flink_in(const std::filesystem::path& home, const std::string& java) {
   FlinkInstallation flink{java, std::filesystem::absolute(home)};
   std::vector<std::string> jars = jars_in(flink.home + "/lib");
@@ -200,7 +200,7 @@ Result<FlinkInstallation> find_flink_since(const std::string& version) {
     if (!io::environment_variable("FLINK_HOME").empty()) return usable_flink(all.front());
     const FlinkInstallation* nearest = nullptr;
     for (const FlinkInstallation& flink : all)
-      if (flink.version.front() == oldest.front() && !is_older_flink(flink.version, oldest) &&
+      if (!is_older_flink(flink.version, oldest) &&
           (nearest == nullptr || flink_minor(flink.version) != flink_minor(nearest->version)))
         nearest = &flink;
     return nearest != nullptr ? usable_flink(*nearest) : Result<FlinkInstallation>(missing_flink(oldest));

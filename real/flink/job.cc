@@ -57,7 +57,7 @@ Result<FlinkRuntimeFiles> find_flink_for(const FlinkSpec& spec, const std::strin
     return tl::unexpected(flink.error());
   }
   FlinkRuntimeFiles found{*flink, flink_libraries(spec, directory)};
-  const auto connectors = flink_connector_jars(flink->version, needed_flink_connectors(spec, directory));
+  const auto connectors = flink_connector_jars(flink->version, needed_flink_connectors(spec, directory), spec.is_jar());
   if (!connectors) return tl::unexpected(connectors.error());
   found.libraries.insert(found.libraries.end(), connectors->begin(), connectors->end());
   if (!spec.is_python()) return found;

@@ -17,6 +17,9 @@
 namespace wavetank::real {
 namespace {
 
+/// The SQL connector relocates Kafka's client, as PyFlink expects, so a jar that names its classes needs this one.
+constexpr const char* kKafkaForJars = "kafka-for-jars";
+
 struct FlinkConnector {
   const char* name;
   const char* factory;   ///< the beginning of a class that shows it in a jar
@@ -56,6 +59,7 @@ std::vector<std::vector<MavenPackage>> connector_packages(const std::string& nam
   const std::string any_patch = fmt::format("[{0}.0,{0}.999]", minor);
   if (name == "kafka")
     return {{of_flink("sql-connector-kafka", release.kafka)}, {of_flink("connector-kafka", release.kafka)}};
+  if (name == kKafkaForJars) return {{of_flink("connector-kafka", release.kafka)}};
   if (name == "avro") return {{of_flink("sql-avro", any_patch)}, {of_flink("avro", any_patch)}};
   if (name == "avro-confluent") return {{of_flink("sql-avro-confluent-registry", any_patch)}};
   if (name == "jdbc") {
@@ -74,6 +78,21 @@ std::vector<std::vector<MavenPackage>> connector_packages(const std::string& nam
            {"commons-logging", "commons-logging", "1.2"}}};
 }
 
+Result<void> download_connector(const std::string& version, const std::string& name) {
+  const std::string title = fmt::format("the connector '{}' for Flink {}", name, flink_minor(version));
+  Result<std::string> installed =
+      missing_piece("Wavetank knows no release of " + title, "name its jar with --flink-library or in flink.libraries");
+  for (const std::vector<MavenPackage>& packages : connector_packages(name, version))
+    if (!installed) installed = install_with_maven(title, packages, flink_connectors_folder(version) / name / "lib");
+  return installed.map([](const std::string& /*folder*/) {});
+}
+
+/// It would replace the folder that stands in for that store.
+bool is_object_store_jar(const std::string& path) {
+  return mentions_any(std::filesystem::path(path).filename().string(),
+                      {"flink-s3-fs-", "flink-gs-fs-", "flink-azure-fs-", "flink-oss-fs-"});
+}
+
 }  // namespace
 
 std::vector<std::string> flink_libraries(const FlinkSpec& spec, const std::string& directory) {
@@ -84,6 +103,7 @@ std::vector<std::string> flink_libraries(const FlinkSpec& spec, const std::strin
     all.insert(all.end(), jars.begin(), jars.end());
     if (jars.empty()) all.push_back(path);
   }
+  std::erase_if(all, is_object_store_jar);
   return all;
 }
 
@@ -114,12 +134,13 @@ std::filesystem::path flink_connectors_folder(const std::string& version) {
   return std::filesystem::absolute(cache_folder()) / ("connectors-for-flink-" + flink_minor(version));
 }
 
-Result<std::vector<std::string>> flink_connector_jars(const std::string& version,
-                                                      const std::vector<std::string>& names) {
+Result<std::vector<std::string>> flink_connector_jars(const std::string& version, const std::vector<std::string>& names,
+                                                      bool for_jar) {
   std::vector<std::string> all;
   for (const std::string& name : names) {
     if (const Result<void> known = check_connector_name(name); !known) return tl::unexpected(known.error());
-    const std::vector<std::string> jars = jars_in(flink_connectors_folder(version) / name / "lib");
+    const std::string folder = for_jar && name == "kafka" ? kKafkaForJars : name;
+    const std::vector<std::string> jars = jars_in(flink_connectors_folder(version) / folder / "lib");
     if (jars.empty())
       return missing_piece(fmt::format("the job needs the connector '{}', which is not installed for Flink {}", name,
                                        flink_minor(version)),
@@ -133,12 +154,8 @@ Result<std::vector<std::string>> flink_connector_jars(const std::string& version
 
 Result<void> install_flink_connector(const std::string& version, const std::string& name) {
   if (Result<void> known = check_connector_name(name); !known) return known;
-  const std::string title = fmt::format("the connector '{}' for Flink {}", name, flink_minor(version));
-  Result<std::string> installed =
-      missing_piece("Wavetank knows no release of " + title, "name its jar with --flink-library or in flink.libraries");
-  for (const std::vector<MavenPackage>& packages : connector_packages(name, version))
-    if (!installed) installed = install_with_maven(title, packages, flink_connectors_folder(version) / name / "lib");
-  return installed.map([](const std::string& /*folder*/) {});
+  Result<void> installed = download_connector(version, name);
+  return installed && name == "kafka" ? download_connector(version, kKafkaForJars) : installed;
 }
 
 }  // namespace wavetank::real

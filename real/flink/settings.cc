@@ -13,6 +13,9 @@
 namespace wavetank::real {
 namespace {
 
+constexpr const char* kInlineThreshold = "execution.checkpointing.data-inline-threshold";  // since Flink 1.20
+constexpr const char* kEarlierInlineThreshold = "state.storage.fs.memory-threshold";       // which later ones read too
+
 /// Prefixes of keys.
 constexpr std::string_view kDroppedFlinkSettings[] = {
     // Folders.
@@ -77,15 +80,33 @@ void use_own_zookeeper(const FlinkSpec& spec, FlinkSettings& values) {
 
 }  // namespace
 
+bool is_dropped_flink_setting(const std::string& key) {
+  return std::ranges::any_of(kDroppedFlinkSettings, [&](auto prefix) { return key.starts_with(prefix); });
+}
+
+std::string own_inline_threshold(const FlinkSpec& spec) {
+  std::string value = "20kb";  // Flink's default
+  for (const char* key : {kEarlierInlineThreshold, kInlineThreshold}) {
+    const auto sets_it = [&](const std::string& property) { return property.starts_with(fmt::format("{}=", key)); };
+    if (std::ranges::any_of(spec.properties, sets_it)) return {};
+    if (spec.settings.contains(key)) value = spec.setting(key);
+  }
+  std::erase(value, ' ');
+  return fmt::format("{}={}", kEarlierInlineThreshold, value);
+}
+
 FlinkClusterSettings flink_cluster_settings(const FlinkSpec& spec, const FlinkFacts& facts,
                                             const std::string& version) {
   FlinkClusterSettings cluster{spec.settings};
   FlinkSettings& values = cluster.values;
   std::erase_if(values, [&](const auto& entry) {
     if (entry.first.starts_with("containerized.")) return !is_applied_flink_variable(spec, entry.first);
-    return std::ranges::any_of(kDroppedFlinkSettings, [&](auto prefix) { return entry.first.starts_with(prefix); });
+    return is_dropped_flink_setting(entry.first);
   });
   if (facts.checkpoint_interval == 0_s) values.erase("execution.checkpointing.interval");
+  const bool has_earlier_keys = !version.empty() && is_older_flink(version, "1.20");
+  // Such a Flink does not know the key, and the plan must not promise a folder that it does not use.
+  if (has_earlier_keys) values.erase("execution.checkpointing.dir");
   redirect_flink_folders(spec, values);
   if (values.contains("taskmanager.resource-id")) values["taskmanager.resource-id"] = "${WAVETANK_NODE}";
   for (const auto& [key, value] : own_flink_settings(facts)) values[key] = value;
@@ -96,9 +117,8 @@ FlinkClusterSettings flink_cluster_settings(const FlinkSpec& spec, const FlinkFa
     values[key] = value;
   };
   // A sample's state would otherwise fit into the acknowledgements, and never reach the storage.
-  const bool has_earlier_keys = !version.empty() && is_older_flink(version, "1.20");
-  replace_default(
-      has_earlier_keys ? "state.storage.fs.memory-threshold" : "execution.checkpointing.data-inline-threshold", "0b");
+  if (!own_inline_threshold(spec).empty())
+    replace_default(has_earlier_keys ? kEarlierInlineThreshold : kInlineThreshold, "0b");
   if (facts.high_availability && !values.contains("high-availability.storageDir"))
     replace_default("high-availability.storageDir", "store:/high-availability");
   // On Kubernetes and YARN, a job waits for its slots, and does not use up its restart attempts meanwhile.

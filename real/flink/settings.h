@@ -13,6 +13,13 @@ struct FlinkClusterSettings {
   std::vector<std::string> replaced;  ///< the keys, without the job's values, which may be secret
 };
 
+/// Whether the setting describes production's machines, so that no test uses it.
+bool is_dropped_flink_setting(const std::string& key);
+
+/// The property with the job's own limit for state that stays in a checkpoint's metadata. A test sets that limit to
+/// zero unless its properties have one; "" if they do.
+std::string own_inline_threshold(const FlinkSpec& spec);
+
 /// `facts` has the size of the cluster. `version` is Flink's; "": the latest.
 FlinkClusterSettings flink_cluster_settings(const FlinkSpec& spec, const FlinkFacts& facts, const std::string& version);
 

@@ -5,11 +5,13 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <filesystem>
 #include <set>
 
 #include "env/escape.h"
 #include "env/text.h"
 #include "import/systems/sql_script.h"
+#include "real/flink/settings.h"
 #include "real/host/process.h"
 #include "real/spec/flink_files.h"
 
@@ -70,14 +72,19 @@ std::string undefined_sql_variable(const std::string& text) {
   return {};
 }
 
+/// A view's query can have the word TABLE too, as a window function does.
+bool creates_table(const std::vector<std::string>& words) {
+  const auto kind = std::ranges::find_if(
+      words, [](const std::string& word) { return !is_among(word, "create or replace temporary"); });
+  return kind != words.begin() && kind != words.end() && *kind == "table";
+}
+
 class SqlJobReader {
  public:
   explicit SqlJobReader(const FlinkSpec& spec) : spec_(spec) {}
 
   SqlJob read() {
-    // The first definition of a variable counts.
-    std::vector<std::string> variables(spec_.env.rbegin(), spec_.env.rend());
-    std::ranges::copy(spec_.files->deployment.manager_env, std::back_inserter(variables));
+    const std::vector<std::string> variables = flink_script_variables(spec_);
     for (const auto& [whole, last_line] : imports::sql_statements(script_)) {
       const std::string text = stripped(whole);
       const std::string from_start = whole.substr(whole.find(text));
@@ -116,8 +123,9 @@ class SqlJobReader {
       job_.ignored.push_back(fmt::format("{} at {}", upper_case(verb), place_));
     } else if (verb == "set") {
       add_setting(text);
-    } else if (const bool copies = verb == "create" && has("table") && has("as");
-               copies || verb == "insert" || has("execute")) {
+    } else if (verb == "add" && has("jar")) {
+      add_jar(text);
+    } else if (const bool copies = creates_table(words) && has("as"); copies || verb == "insert" || has("execute")) {
       add_job(copies ? with_test_options(text, true) : text);
     } else {
       job_.statements.push_back({place_, verb == "create" ? with_test_options(text, false) : text});
@@ -134,7 +142,21 @@ class SqlJobReader {
   void add_setting(const std::string& text) {
     const std::string key = stripped(replaced(text.substr(3, text.find('=') - 3), "'", ""));
     const auto overrides = [&](const std::string& property) { return property.starts_with(key + "="); };
-    if (mentions(text, "=") && !is_taken_from_sql(key) && std::ranges::none_of(spec_.properties, overrides))
+    if (!mentions(text, "=") || is_taken_from_sql(key) || std::ranges::any_of(spec_.properties, overrides)) return;
+    if (is_dropped_flink_setting(key))
+      job_.replaced.push_back(fmt::format("{} at {}", escape::excerpt(key, 80), place_));
+    else
+      job_.statements.push_back({place_, text});
+  }
+
+  /// Production's path need not exist here, if a library has the jar's name.
+  void add_jar(const std::string& text) {
+    const std::vector<std::string> parts = words_of(text, "'");
+    const std::filesystem::path name = std::filesystem::path(parts.back()).filename();
+    const auto has_name = [&](const std::string& library) { return std::filesystem::path(library).filename() == name; };
+    if (std::ranges::any_of(spec_.libraries, has_name))
+      job_.replaced.push_back(fmt::format("ADD JAR at {} (now the library of that name)", place_));
+    else
       job_.statements.push_back({place_, text});
   }
 

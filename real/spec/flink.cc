@@ -10,6 +10,7 @@
 #include "env/escape.h"
 #include "env/text.h"
 #include "import/systems/sql_script.h"
+#include "real/host/process.h"
 #include "real/spec/flink_files.h"
 #include "scenarios/text/field_builders.h"
 #include "systems/keys/real_keys.h"
@@ -45,7 +46,8 @@ class FlinkConfigurationReader {
     const imports::Properties session = imports::session_options(files_->script);
     for (const auto& [key, option] : session.all())
       // The statements of a set, which all belong to one job, cannot have a SET between them.
-      if (is_taken_from_sql(key) && !option.value.empty()) set(key, option.value, option.place);
+      if (is_taken_from_sql(key) && !option.value.empty())
+        set(key, expand_variables(option.value, flink_script_variables(spec_)), option.place);
   }
 
   void set(const std::string& key, const std::string& value, const std::string& place) {

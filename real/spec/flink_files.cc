@@ -50,6 +50,12 @@ std::string flink_folder_question(const std::string& path) {
       escape::shell(escape::excerpt(path, 200)));
 }
 
+std::vector<std::string> flink_script_variables(const FlinkSpec& spec) {
+  std::vector<std::string> variables(spec.env.rbegin(), spec.env.rend());
+  std::ranges::copy(spec.files->deployment.manager_env, std::back_inserter(variables));
+  return variables;
+}
+
 bool is_taken_from_sql(const std::string& key) {
   return is_among(key, "execution.checkpointing.interval execution.checkpointing.min-pause parallelism.default") ||
          (!key.starts_with("high-availability") &&

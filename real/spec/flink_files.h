@@ -43,6 +43,9 @@ std::string flink_folder_root(imports::FolderKind kind);
 /// The advice for a folder of an unknown kind.
 std::string flink_folder_question(const std::string& path);
 
+/// As NAME=VALUE, for the ${NAME} in a SQL script. The first definition of a name counts.
+std::vector<std::string> flink_script_variables(const FlinkSpec& spec);
+
 /// Whether the cluster's settings have this key in place of a SQL script's SET.
 bool is_taken_from_sql(const std::string& key);
 

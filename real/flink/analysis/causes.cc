@@ -230,7 +230,8 @@ class FlinkCause {
   Story story_;
 };
 
-/// Those after which the job ran. A restore from a savepoint first finds no checkpoint, and others lack a TaskManager.
+/// The restores after which the job ran. Flink also logs some that come to nothing: the search for a checkpoint before
+/// it reads a savepoint, and attempts that then get no TaskManager.
 std::vector<const FlinkEvent*> effective_restores(const std::vector<FlinkEvent>& events) {
   std::vector<const FlinkEvent*> restores;
   const FlinkEvent* latest = nullptr;

@@ -61,9 +61,8 @@ final class JobDescription {
       inputs.add(Measurements.object(
           "id", Measurements.quote(StringUtils.byteToHexString(ids.get(edge.getSourceId()))),
           "ship_strategy", Measurements.quote(edge.getPartitioner().toString())));
-    boolean fixed = node.getParallelism() != defaultParallelism
-        || Measurements.member(node, "maxParallelism").equals(1)
-        || Measurements.member(node, "parallelismConfigured").equals(true);
+    // Connectors such as Iceberg's set their parallelism to that of their input, so setting it is no sign.
+    boolean fixed = node.getParallelism() != defaultParallelism || Measurements.member(node, "maxParallelism").equals(1);
     return Measurements.object(
         "id", Measurements.quote(StringUtils.byteToHexString(ids.get(node.getId()))),
         "name", Measurements.quote(node.getOperatorName()),

@@ -46,7 +46,7 @@ final class MeasuredTask {
   private StreamTask<?, ?> task;
   private Gauge<?> busyMillis;
   private long sampledProgress;
-  private boolean keyed, samplesState;
+  private boolean keyed, samplesState, hasCollections;
 
   MeasuredTask(String id, String attempt) {
     this.id = id;
@@ -75,7 +75,7 @@ final class MeasuredTask {
     operators.forEach((operatorId, operator) -> counts.add(Measurements.quote(operatorId) + ":" + Measurements.object(
         "in", "" + count(operator.in), "out", "" + count(operator.out), "topics", operator.topics.toString())));
     return Measurements.object("id", Measurements.quote(id), "operators", "{" + String.join(",", counts) + "}",
-        "keyed", "" + keyed, "state", stateSamples.toString(), "work", workSamples.toString());
+        "keyed", "" + keyed, "collections", "" + hasCollections, "state", stateSamples.toString(), "work", workSamples.toString());
   }
 
   private static long count(Counter counter) { return counter == null ? 0 : counter.getCount(); }
@@ -153,6 +153,8 @@ final class MeasuredTask {
       byte[] key = entries.key();
       bytes += key.length + entries.value().length;
       if (states.get(entries.kvStateId()).getBackendStateType() != StateMetaInfoSnapshot.BackendStateType.KEY_VALUE) continue;
+      String type = states.get(entries.kvStateId()).getOption(StateMetaInfoSnapshot.CommonOptionsKeys.KEYED_STATE_TYPE);
+      hasCollections |= "LIST".equals(type) || "MAP".equals(type);
       DataInputDeserializer input = new DataInputDeserializer(key, prefix, key.length - prefix);
       serializer.deserialize(input);
       keys.add(ByteBuffer.wrap(Arrays.copyOf(key, input.getPosition())));

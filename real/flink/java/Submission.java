@@ -97,10 +97,17 @@ public final class Submission extends StreamExecutionEnvironment {
     submitted = true;
     Map<String, Integer> slots = new HashMap<>();
     for (StreamNode node : graph.getStreamNodes()) slots.merge(node.getSlotSharingGroup(), node.getParallelism(), Math::max);
+    if (graph.getStreamNodes().stream().anyMatch(Submission::canHaveLargeState)) Store.write("stateful", "yes");
     CheckpointConfig checkpoints = graph.getCheckpointConfig();
     Store.write("job", (checkpoints.isCheckpointingEnabled() ? checkpoints.getCheckpointInterval() : 0) + " "
         + checkpoints.getMinPauseBetweenCheckpoints() + " " + checkpoints.getCheckpointTimeout() + " " + restartDelay(graph)
         + " " + slots.values().stream().reduce(0, Integer::sum) + Redirection.apply(graph, settingsOf(graph)));
+  }
+
+  /** Keyed state and broadcast state grow with production's input. */
+  private static boolean canHaveLargeState(StreamNode node) {
+    return node.getStateKeySerializer() != null
+        || node.getInEdges().stream().anyMatch(edge -> edge.getPartitioner().isBroadcast());
   }
 
   private static long restartDelay(StreamGraph graph) throws Exception {

@@ -35,7 +35,7 @@ class FlinkRuntime final : public Runtime {
     spec.flink.taskmanagers = spec.flink.facts.taskmanagers;
     configure_flink_job(spec);
     return fmt::format(
-        "The job's code overrides its configuration, so the runs begin again with these in flink.properties: {}",
+        "The submitted job needs other settings, so the runs begin again with these in flink.properties: {}",
         fmt::join(wanted, ", "));
   }
 
