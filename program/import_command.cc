@@ -217,10 +217,13 @@ int import_from_files(const Request& request, const ImportRequest& own, const im
   return kHeld;
 }
 
-Result<imports::TestedJob> tested_job_in(const Measurements& measurements) {
+/// The verdict holds only for the files with which the test ran.
+Result<imports::TestedJob> tested_job_in(const Measurements& measurements, bool with_other_files) {
   Result<imports::TestedJob> tested =
       imports::read_tested_job(reports::to_line(measurements.document), measurements.path);
-  if (tested) tested->summary = "A TaskManager dies. " + measurements.verdict();
+  if (!tested) return tested;
+  tested->summary = "A TaskManager dies. " + measurements.verdict();
+  if (with_other_files) tested->summary += " That test had other settings than this model.";
   return tested;
 }
 
@@ -242,11 +245,18 @@ int measure_costs(const Request& request, const ImportRequest& own, const import
   return added ? kHeld : real_failure(added.error());
 }
 
-/// Adds the files with which the test ran, unless `request` has others of their kind.
-Result<void> add_files_of_test(const Measurements& measurements, Request& request, ImportRequest& own) {
+/// Adds the files with which the test ran, unless `request` has others of their kind. Returns whether it has.
+Result<bool> add_files_of_test(const Measurements& measurements, Request& request, ImportRequest& own) {
   const Result<imports::RealInputs> given = imports::read_inputs(*own.importer, request.paths, {own.job});
   if (!given) return tl::unexpected(given.error());
   const bool configured = !given->settings.all().empty() || !given->pods.kind.empty();
+  const auto is_named = [&](const std::string& file) {
+    std::error_code ignored;
+    return std::ranges::any_of(
+        request.paths, [&](const std::string& path) { return std::filesystem::equivalent(path, file, ignored); });
+  };
+  const bool has_others =
+      (configured && !is_named(measurements.configuration())) || (given->sql && !is_named(measurements.sql_script()));
   if (!configured && own.job.empty()) own.job = measurements.deployment();
   for (const std::string& file :
        {given->sql ? "" : measurements.sql_script(), configured ? "" : measurements.configuration()}) {
@@ -257,16 +267,17 @@ Result<void> add_files_of_test(const Measurements& measurements, Request& reques
                                     escape::terminal(file)));
     request.paths.insert(request.paths.begin(), file);
   }
-  return {};
+  return has_others;
 }
 
 int import_tested_job(Request request, ImportRequest own, Measurements measurements) {
-  Result<imports::TestedJob> tested = tested_job_in(measurements);
+  const Result<bool> with_other_files = add_files_of_test(measurements, request, own);
+  if (!with_other_files) return complain(with_other_files.error());
+  Result<imports::TestedJob> tested = tested_job_in(measurements, *with_other_files);
   if (!tested) return complain(tested.error());
-  if (const Result<void> added = add_files_of_test(measurements, request, own); !added) return complain(added.error());
   if (!own.cost_records.empty()) {
     if (const int code = measure_costs(request, own, *tested, measurements); code != kHeld) return code;
-    tested = tested_job_in(measurements);
+    tested = tested_job_in(measurements, *with_other_files);
     if (!tested) return complain(tested.error());
     if (std::ranges::none_of(tested->chains, [](const imports::TestedChain& each) { return each.cost.has_value(); }))
       return complain({.message = "--measure-cost: no operator of the test was timed; run the test again"});

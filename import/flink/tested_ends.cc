@@ -80,9 +80,9 @@ void choose_tested_partitions(const TestedJob& tested, const TestedEnd& source, 
   choices.choose(key, std::to_string(partitions), Basis::kMeasured, "the test's topic");
   if (partitions < source.parallelism)
     choices.remark(fmt::format(
-        "With the test's {}, only so many of the {} tasks of '{}' read. If production has more, add the output of "
+        "With the test's {}, only {} of the {} tasks of '{}' can read. If production has more, add the output of "
         "`kafka-topics --describe`, or --set {}=N.",
-        counted(partitions, "partition"), source.parallelism, source.name, key));
+        counted(partitions, "partition"), partitions, source.parallelism, source.name, key));
 }
 
 }  // namespace

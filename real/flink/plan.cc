@@ -41,7 +41,9 @@ std::string planned_storage(const FlinkSettings& values, std::initializer_list<c
 }
 
 std::string planned_checkpoints(const FlinkSpec& spec, const FlinkSettings& values) {
-  if (spec.facts.checkpoint_interval == 0_s) return "none, unless the job's code enables them";
+  if (spec.facts.checkpoint_interval == 0_s)
+    return spec.is_sql() ? "none, because execution.checkpointing.interval is not set"
+                         : "none, unless the job's code enables them";
   return fmt::format("every {}, {}", format_option(spec.facts.checkpoint_interval),
                      planned_storage(values, {"execution.checkpointing.dir", "state.checkpoints.dir",
                                               "state.backend.fs.checkpointdir"}));
@@ -120,7 +122,7 @@ std::vector<std::string> flink_plan(const ApplicationSpec& spec, const std::stri
   add("checkpoints", {planned_checkpoints(job, settings.values)});
   add("parallelism", {planned_parallelism(job)});
   add("high availability", {planned_high_availability(job, settings.values)});
-  add("downloaded connectors", needed_flink_connectors(job, spec.directory));
+  add("connectors from --install-flink", needed_flink_connectors(job, spec.directory));
   add("addresses", planned_addresses(spec));
   add("removed or replaced", settings.replaced);
   add("ignored", ignored_flink_fields(job));

@@ -167,6 +167,8 @@ void write_first_screen(Html& html, const Contents& page, const std::vector<Scen
   const std::string title =
       verdict.scope.empty() ? std::string(verdict.word) : fmt::format("{} ({})", verdict.word, verdict.scope);
   write_verdict_title(html, std::string(verdict.tone), mark, title, verdict.but);
+  if (all.size() == 1 && !has_real_runs(suite) && !all.front().scenario->summary.empty())
+    html.element("p", {{"class", "explanation"}}, all.front().scenario->summary);
   const RunResult* const explained = explained_run(suite);
   if (explained != nullptr) write_cause(html, suite, *explained);
   if (explained != nullptr && explained->real && !explained->real->acceptance.empty()) {

@@ -159,16 +159,44 @@ metadata: {name: flink}
         self.assertIn("one:7000 reaches the brokers, two:7001 reaches the brokers, db:5432 reaches nothing", text)
         self.assertIn("wavetank test --install-flink 2.1.1 --flink-connector kafka", text)
         self.jar("lib/own.jar", "org/apache/flink/connector/kafka/source/KafkaSource.class")
-        self.assertIn("downloaded connectors: jdbc\n", self.check_sql(script, "--flink-library", "lib"))
+        self.assertIn("connectors from --install-flink: jdbc\n", self.check_sql(script, "--flink-library", "lib"))
         self.assertIn("cannot download the connector 'pulsar'", self.check("", "--flink-connector", "pulsar"))
 
     def test_an_installation_asks_maven_for_the_connectors_of_that_flink(self):
         self.program("bin/mvn", "grep -q sql-connector pom.xml && exit 1; mkdir partial; cp pom.xml partial/pom.jar")
         self.wavetank("test", "--install-flink", "1.19")
         connectors = self.folder / "cache/wavetank/connectors-for-flink-1.19"
-        self.assertEqual(sorted(path.name for path in connectors.iterdir()), ["avro", "jdbc", "kafka"])
+        self.assertEqual(sorted(path.name for path in connectors.iterdir()),
+                         ["avro", "jdbc", "kafka", "kafka-for-jars"])
         self.assertIn("<artifactId>flink-connector-kafka</artifactId><version>3.3.0-1.19<",
                       (connectors / "kafka/lib/pom.jar").read_text())
+
+    def test_a_jar_gets_the_connector_that_does_not_relocate_the_client(self):
+        self.jar("cache/wavetank/connectors-for-flink-2.1/kafka/lib/sql.jar")
+        self.assertIn("is not installed", self.check("", "--flink-connector", "kafka"))
+        self.jar("cache/wavetank/connectors-for-flink-2.1/kafka-for-jars/lib/plain.jar")
+        self.assertNotIn("is not installed", self.check("", "--flink-connector", "kafka"))
+
+    def test_a_view_with_a_window_function_is_no_job(self):
+        view = "CREATE VIEW v AS SELECT * FROM TABLE(TUMBLE(TABLE a, DESCRIPTOR(t), INTERVAL '1' MINUTE));\n"
+        self.assertIn("job: job.sql", self.check_sql(view + SCRIPT % "'connector' = 'print'"))
+
+    def test_a_script_cannot_name_the_files_of_production(self):
+        self.jar("udfs.jar")
+        text = self.check_sql("SET 'execution.savepoint.path' = 's3://shop/1';\nADD JAR '/opt/udfs.jar';\n"
+                              "SET 'execution.checkpointing.interval' = '${EVERY}';\n" + SCRIPT % "'connector' = 'print'",
+                              "--flink-library", "udfs.jar", "--env", "EVERY=7s")
+        self.assertIn("execution.savepoint.path at job.sql:1, ADD JAR at job.sql:2", text)
+        self.assertIn("checkpoints: every 7s", text)
+
+    def test_a_folder_counts_only_under_a_key_that_this_flink_knows(self):
+        config = "execution.checkpointing.interval: 4s\nexecution.checkpointing.dir: s3://shop/checkpoints\n"
+        self.assertIn("in the JobManager's memory", self.check(config, "--flink-version", "1.18"))
+        self.assertIn("in shared storage", self.check(config, "--flink-version", "1.20"))
+
+    def test_a_configuration_needs_no_setting_about_recovery(self):
+        for config in ("# nothing yet\n", "env.java.opts.all: -Da=b\n", "classloader.resolve-order: parent-first\n"):
+            self.assertIn("job: job.jar", self.check(config))
 
     def test_a_mistake_in_a_script_has_its_line(self):
         plain = SCRIPT % "'connector' = 'print'"

@@ -98,7 +98,20 @@ class TestedJobs(Importing):
         self.wavetank("import", "flink", "totals.yaml", "-o", "job.yaml", settings=SIZE)
         self.assertRegex(self.output, r"(?s)Real test: PASSED.*worker-dies.*results were duplicated.*wavetank tune")
         self.wavetank("run", "job.yaml", "--html", "page.html")
-        self.assertRegex((self.folder / "page.html").read_text(), r"<p[^>]*>[^<]*Real test: PASSED")
+        self.assertRegex((self.folder / "page.html").read_text(), r'<p class="explanation">[^<]*Real test: PASSED')
+
+    def test_the_verdict_is_not_claimed_for_other_settings(self):
+        self.model("totals.yaml", "config.yaml")
+        self.assertNotIn("other settings", self.scenario)
+        self.model("totals.yaml", "production.yaml")
+        self.assertIn("That test had other settings than this model.", self.scenario)
+
+    def test_a_list_that_had_no_opportunity_to_grow_has_no_size_for_each_key(self):
+        job = measurements(keyed_job(state=((50, 400),)), [stream("counts")])
+        self.model(job)
+        job["tasks"][1]["collections"] = True
+        self.model(job, code=2)
+        self.assertIn("depends on its number of records", self.output)
 
     def test_every_file_of_a_test_leads_to_the_same_job(self):
         expected = self.model("totals.yaml", "production.yaml")
