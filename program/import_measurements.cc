@@ -235,10 +235,10 @@ std::string leave_measurements(const scenarios::Scenario& scenario, const real::
     return warn(written.error().message);
   if (code != kHeld) return {};
   const std::string model = std::filesystem::path(scenario.path).replace_extension().string() + "-model.yaml";
-  return "\nNext, predict a recovery in production from its rate and its number of keys:" +
+  return "\nNext, predict a recovery in production from its rate and its number of keys. Add production's\n"
+         "deployment file if its parallelism or its settings differ from this test's:" +
          fmt::format("\n  wavetank import flink {} -o {} --set workload.rate=RATE --set workload.keys.count=KEYS\n",
-                     escape::terminal(escape::shell(scenario.path)), escape::terminal(escape::shell(model))) +
-         "The model gets this test's parallelism and settings. If production's differ, add its deployment file.\n";
+                     escape::terminal(escape::shell(scenario.path)), escape::terminal(escape::shell(model)));
 }
 
 std::optional<Result<Measurements>> find_measurements(const std::string& path) {

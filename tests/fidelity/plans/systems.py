@@ -61,13 +61,12 @@ PLANS = dict(enumerate([
     Plan("storm", "pause", "broker", 35), Plan("storm", "partition", "broker", 20),
     Plan("spark", "kill", "worker", 5), Plan("spark", "pause", "worker", 20), Plan("spark", "kill", "broker", 10),
     Plan("spark", "pause", "broker", 35), Plan("spark", "partition", "broker", 20)], start=1))
-SLOW_READER = "The results were written in time, but the real run's reader had lost the broker too."
 KNOWN_GAPS = {
     (3, "recovery_s"): KnownGap(10.5, "The real callers wait, so fewer tasks are refused, and the backlog is larger."),
     (4, "duplicated"): KnownGap(2, "A timed-out call can still arrive in the model. The real ones never connected."),
     (5, "recovery_s"): KnownGap(2, "The real API refused 12 tasks, and the model's producer waited for the broker."),
     (11, "duplicated"): KnownGap(1, "The spout first commits after 500 ms. The real input began only after that."),
-    (14, "recovery_s"): KnownGap(0.7, SLOW_READER), (15, "recovery_s"): KnownGap(3.8, SLOW_READER)}
+    (14, "recovery_s"): KnownGap(0.7, "The results were written in time, but their consumer had to fetch again.")}
 # The model's nodes, where one real process holds several of them.
 MODEL_NODES = {("celery", "rabbit"): "broker-1", ("pulsar", "pulsar"): "broker-1, bookie-1",
                ("spark", "worker"): "coordinator-1, worker-1"}
