@@ -119,9 +119,12 @@ class RecipeTest(Checkout):
         self.assertEqual((self.annotations("error"), self.failed_cases()), ([], 0))
         self.write_scenario("--commit-first")
         self.step([1], "quick", "-j", "2")
-        (error,) = self.annotations("error")
-        self.assertRegex(error, rf"^::error file={SCENARIO_FILE},line=1,.*%0AWhy: ")
-        self.assertGreater(self.failed_cases(), 0)
+        # Two jobs can confirm two failures at the same time.
+        errors = self.annotations("error")
+        self.assertEqual(len(errors), self.text.count("  Reproducer: "))
+        for error in errors:
+            self.assertRegex(error, rf"^::error file={SCENARIO_FILE},line=1,.*%0AWhy: ")
+        self.assertGreater(min(len(errors), self.failed_cases()), 0)
         self.assertTrue((self.results / "report.html").exists())
 
     def test_the_merged_shards_pass_the_whole_set_and_none_may_be_missing(self):
