@@ -184,7 +184,8 @@ metadata: {name: flink}
     def test_a_script_cannot_name_the_files_of_production(self):
         self.jar("udfs.jar")
         text = self.check_sql("SET 'execution.savepoint.path' = 's3://shop/1';\nADD JAR '/opt/udfs.jar';\n"
-                              "SET 'execution.checkpointing.interval' = '${EVERY}';\n" + SCRIPT % "'connector' = 'print'",
+                              "SET 'execution.checkpointing.interval' = '${EVERY}';\n"
+                              + SCRIPT % "'connector' = 'print'",
                               "--flink-library", "udfs.jar", "--env", "EVERY=7s")
         self.assertIn("execution.savepoint.path at job.sql:1, ADD JAR at job.sql:2", text)
         self.assertIn("checkpoints: every 7s", text)
