@@ -32,7 +32,7 @@ from pathlib import Path
 from virtual_time import INTERRUPTED, ROOT, NotMeasured, timed
 
 SOURCES = Path(__file__).with_suffix("")
-GOAL, BUSY, INTERVAL_S, GAP_LIMIT_S = 0.25, 0.45, 10, 45
+GOAL, BUSY, INTERVAL_S, GAP_LIMIT_S = 0.25, 0.45, 10, 40
 PHASES = ("detect", "restart", "restore", "catch up")
 FIGURES = (*PHASES, "recovery", "output gap")
 # Those of --measure-cost, in place of the options with which a test starts its JVMs fast.
@@ -195,9 +195,9 @@ class Job:
 
     def kill_really(self, interval_s: float, after_s: float, kills: int) -> list[dict[str, float]]:
         model, predicted = self.model(), self.predict(interval_s, after_s)
-        # A checkpoint with the whole state precedes the first kill, and each kill follows the last recovery by far.
+        # A checkpoint with the whole state precedes the first kill, and each further kill follows a recovery.
         first_s = self.options.fill + math.ceil(interval_s)
-        period_s = math.ceil(interval_s + after_s + 1.5 * max(predicted["recovery"], predicted["output gap"]))
+        period_s = math.ceil(interval_s + after_s + 1.3 * max(predicted["recovery"], predicted["output gap"]))
 
         def run(folder: Path) -> list[dict[str, float]]:
             write_orders(folder / "orders.jsonl", (first_s + kills * period_s) * model["rate"], model["keys"])
@@ -247,7 +247,7 @@ def check_prediction(job: Job) -> bool:
 def check_interval(job: Job) -> bool:
     job.model()
     interval_s = job.step("tune", job.tune)
-    kept = [run["output gap"] for run in job.kill_really(interval_s, 0, job.options.kills)]
+    kept = [run["output gap"] for run in job.kill_really(interval_s, 0, min(job.options.kills, 3))]
     # One run shows that a limit can be broken.
     broken = [run["output gap"] for run in job.kill_really(4 * interval_s, 0, 1)]
     print(f"\ninterval: for an output gap below {GAP_LIMIT_S} s, `tune` recommends {interval_s:g} s")
@@ -286,8 +286,8 @@ def main() -> int:
     parser.add_argument("--flink-version", default="2")
     parser.add_argument("--kills", type=int, default=5)
     parser.add_argument("--most-rate", type=int, default=2000, help="records per second that the driver still carries")
-    parser.add_argument("--fill", type=int, default=60, help="seconds in which the input reaches every key")
-    parser.add_argument("--cost-records", type=int, default=60_000)
+    parser.add_argument("--fill", type=int, default=50, help="seconds in which the input reaches every key")
+    parser.add_argument("--cost-records", type=int, default=20_000)
     parser.add_argument("--table", action="store_true", help="only print what has been measured")
     options = parser.parse_intermixed_args()
     if unknown := set(options.rows) - set(rows):

@@ -1,4 +1,4 @@
-// Two jobs with 4 kB of state for each customer and enough work for each record that catching up takes time.
+// Two jobs with 12 kB of state for each customer and enough work for each record that catching up takes time.
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Arrays;
@@ -46,7 +46,7 @@ public final class Jobs {
 
     @Override public void processElement(String order, Context context, Collector<String> out) throws Exception {
       byte[] bytes = profile.value();
-      if (bytes == null) new Random(context.getCurrentKey().hashCode()).nextBytes(bytes = new byte[4000]);
+      if (bytes == null) new Random(context.getCurrentKey().hashCode()).nextBytes(bytes = new byte[12000]);
       MessageDigest digest = MessageDigest.getInstance("SHA-512");
       digest.update(order.getBytes(StandardCharsets.UTF_8));
       for (int round = 0; round < 40; ++round) digest.update(bytes);
