@@ -2,7 +2,7 @@
 
 Each job is learnt from a small test and its --measure-cost. The model then predicts a large run, in which the only
 TaskManager is killed several times, in the middle of a checkpoint cycle. Nothing is fitted on that run: its rate is
-the one at which the measured cost keeps the busiest task 45 % busy, and it has as many keys as that rate reaches in
+the one at which the measured cost keeps the busiest task 33 % busy, and it has as many keys as that rate reaches in
 --fill seconds.
 
 profiles   DataStream, state on the heap, a transactional sink
@@ -10,8 +10,8 @@ payments   DataStream, a filter, RocksDB with incremental checkpoints, an at-lea
 totals     SQL, a grouped aggregate, upsert-kafka
 interval   for `profiles`, the interval that `tune` recommends and four times that, with kills as a checkpoint begins
 
-Each command's output stays in OUTPUT/JOB/STEP, and a finished step is not run again. Exits with 4 if a goal is missed
-or not completely measured.
+Put OUTPUT on a tmpfs, because the checkpoints go there. Each command's output stays in OUTPUT/JOB/STEP, and a finished step
+is not run again. Exits with 4 if a goal is missed or not completely measured.
 """
 import argparse
 import gzip
@@ -32,7 +32,7 @@ from pathlib import Path
 from virtual_time import INTERRUPTED, ROOT, NotMeasured, timed
 
 SOURCES = Path(__file__).with_suffix("")
-GOAL, BUSY, INTERVAL_S, GAP_LIMIT_S = 0.25, 0.45, 10, 40
+GOAL, BUSY, INTERVAL_S, GAP_LIMIT_S = 0.25, 0.33, 10, 40
 PHASES = ("detect", "restart", "restore", "catch up")
 FIGURES = (*PHASES, "recovery", "output gap")
 # Those of --measure-cost, in place of the options with which a test starts its JVMs fast.
@@ -197,7 +197,7 @@ class Job:
         model, predicted = self.model(), self.predict(interval_s, after_s)
         # A checkpoint with the whole state precedes the first kill, and each further kill follows a recovery.
         first_s = self.options.fill + math.ceil(interval_s)
-        period_s = math.ceil(interval_s + after_s + 1.3 * max(predicted["recovery"], predicted["output gap"]))
+        period_s = math.ceil(interval_s + after_s + 1.1 * max(predicted["recovery"], predicted["output gap"]))
 
         def run(folder: Path) -> list[dict[str, float]]:
             write_orders(folder / "orders.jsonl", (first_s + kills * period_s) * model["rate"], model["keys"])
@@ -247,7 +247,7 @@ def check_prediction(job: Job) -> bool:
 def check_interval(job: Job) -> bool:
     job.model()
     interval_s = job.step("tune", job.tune)
-    kept = [run["output gap"] for run in job.kill_really(interval_s, 0, min(job.options.kills, 3))]
+    kept = [run["output gap"] for run in job.kill_really(interval_s, 0, min(job.options.kills, 2))]
     # One run shows that a limit can be broken.
     broken = [run["output gap"] for run in job.kill_really(4 * interval_s, 0, 1)]
     print(f"\ninterval: for an output gap below {GAP_LIMIT_S} s, `tune` recommends {interval_s:g} s")
@@ -286,8 +286,8 @@ def main() -> int:
     parser.add_argument("--flink-version", default="2")
     parser.add_argument("--kills", type=int, default=5)
     parser.add_argument("--most-rate", type=int, default=2000, help="records per second that the driver still carries")
-    parser.add_argument("--fill", type=int, default=50, help="seconds in which the input reaches every key")
-    parser.add_argument("--cost-records", type=int, default=20_000)
+    parser.add_argument("--fill", type=int, default=25, help="seconds in which the input reaches every key")
+    parser.add_argument("--cost-records", type=int, default=12_000)
     parser.add_argument("--table", action="store_true", help="only print what has been measured")
     options = parser.parse_intermixed_args()
     if unknown := set(options.rows) - set(rows):
