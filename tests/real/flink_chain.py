@@ -79,8 +79,8 @@ def simulated_figures(run: dict) -> dict[str, float]:
 
 
 def read_record(path: Path) -> tuple[list[dict], list[int]]:
-    """The events, and the times at which a consumer saw the run's own results."""
-    events, seen_ns, is_result = [], [], False
+    """The events, and the times at which a consumer first saw each result. A duplicate does not end a gap."""
+    events, seen_ns, is_result = [], {}, False
     with gzip.open(path, "rt") as lines:
         for line in lines:
             if line.startswith('{"event"'):
@@ -89,8 +89,9 @@ def read_record(path: Path) -> tuple[list[dict], list[int]]:
                 stream = json.loads(line)["stream"]
                 is_result = stream["name"] == "results" and stream["reference"] == 0
             elif is_result and line.startswith('{"record"'):
-                seen_ns.append(json.loads(line)["record"]["seen_ns"])
-    return events, sorted(seen_ns)
+                result = json.loads(line)["record"]
+                seen_ns.setdefault(result["value"], result["seen_ns"])
+    return events, sorted(seen_ns.values())
 
 
 def real_figures(run: dict) -> list[dict[str, float]]:
