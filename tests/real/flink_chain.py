@@ -10,8 +10,8 @@ payments   DataStream, a filter, RocksDB with incremental checkpoints, an at-lea
 totals     SQL, a grouped aggregate, upsert-kafka
 interval   for `profiles`, the interval that `tune` recommends and four times that, with kills as a checkpoint begins
 
-Put OUTPUT on a tmpfs, because the checkpoints go there. Each command's output stays in OUTPUT/JOB/STEP, and a finished step
-is not run again. Exits with 4 if a goal is missed or not completely measured.
+Put OUTPUT on a tmpfs, because the checkpoints go there. Each command's output stays in OUTPUT/JOB/STEP, and a
+finished step is not run again. Exits with 4 if a goal is missed or not completely measured.
 """
 import argparse
 import gzip
