@@ -273,6 +273,9 @@ class TestedDraft {
                     format_option(CpuTime{std::max(1ll, std::llround(rounded(std::min(seconds, 1e4)) * 1e12))}),
                     Basis::kMeasured, fmt::format("the busiest tasks are {:.0f} % busy at this rate", 100 * busiest));
     choices_.choose("engine.costs.per_byte_serialised", "1ps", Basis::kDerived, "included in the cost per record");
+    choices_.remark(
+        "Warning: the cost was measured on the sample's few keys. A real job can catch up at less than half that "
+        "speed, above all with RocksDB. Before you rely on a time limit, give job.busy from Flink's dashboard.");
     // Only for the length of the run.
     choices_.guess("job.busy", fmt::format("{:.0f}%", 100 * std::min(busiest, 0.9)), "");
   }

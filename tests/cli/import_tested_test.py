@@ -137,6 +137,7 @@ class TestedJobs(Importing):
         self.assertAlmostEqual(busy[1], 2 * busy[0], delta=1)
         self.assertGreater(busy[0], 1)
         self.assertNotIn("job.busy", table)
+        self.assertIn("Warning: the cost was measured", self.output)
         for key in ("engine.costs.per_record", "engine.startup.process", "engine.startup.first_tasks"):
             self.assertTrue(table[key].endswith(" measured"), key)
         self.has(table, {"job.sinks.results.mode": "transactional measured",
