@@ -2,8 +2,8 @@
 
 Each job is learnt from a small test and its --measure-cost. The model then predicts a large run, in which the only
 TaskManager is killed several times, in the middle of a checkpoint cycle. Nothing is fitted on that run: its rate is
-the one at which the measured cost keeps the busiest task 33 % busy, and it has as many keys as that rate reaches in
---fill seconds.
+the one at which the measured cost keeps the busiest task 33 % busy, or 18 % with RocksDB, whose threads need the
+cores too. It has as many keys as that rate reaches in --fill seconds.
 
 profiles   DataStream, state on the heap, a transactional sink
 payments   DataStream, a filter, RocksDB with incremental checkpoints, an at-least-once sink
@@ -32,11 +32,14 @@ from pathlib import Path
 from virtual_time import INTERRUPTED, ROOT, NotMeasured, timed
 
 SOURCES = Path(__file__).with_suffix("")
-GOAL, BUSY, INTERVAL_S, GAP_LIMIT_S = 0.25, 0.33, 10, 40
+GOAL, INTERVAL_S, GAP_LIMIT_S = 0.25, 10, 40
+BUSY = {"profiles": 0.33, "payments": 0.18, "totals": 0.33}
 PHASES = ("detect", "restart", "restore", "catch up")
 FIGURES = (*PHASES, "recovery", "output gap")
 # Those of --measure-cost, in place of the options with which a test starts its JVMs fast.
 PRODUCTION_JVM = "_JAVA_OPTIONS=-XX:TieredStopAtLevel=4 -XX:+BytecodeVerificationRemote -XX:SharedArchiveFile="
+# Keeps each task's CPU time and its wait for a core in the run's record, to explain a miss.
+MEASURE_WORK = "WAVETANK_MEASURE_COST=1"
 # The timeouts are short, so that restore and catch-up dominate the recovery.
 CONFIGURATION = {"parallelism.default": 1, "taskmanager.numberOfTaskSlots": 1,
                  "execution.checkpointing.dir": "s3://shop/checkpoints",
@@ -95,13 +98,16 @@ def read_record(path: Path) -> tuple[list[dict], list[int]]:
 
 
 def real_figures(run: dict) -> list[dict[str, float]]:
-    """For each kill. The recovery is Wavetank's own figure, and Flink's log divides it."""
+    """For each kill. The recovery is Wavetank's own figure, and Flink's log divides it.
+
+    If the next kill interrupts a recovery, its length is unknown and counts as infinite. A median tolerates two in five.
+    """
     events, seen_ns = read_record(Path(run["real"]["record"]))
     kills_ns = [each["at_ns"] for each in events if each["kind"] == "ended" and each["at_ns"] > 0][:len(run["ledger"])]
-    if len(recoveries(run)) != len(kills_ns):
-        raise NotMeasured(f"{len(kills_ns)} kills have {len(run['episodes'])} recoveries")
+    ends_ns = [each["ended_ns"] for each in run["episodes"] if not each["censored"]]
     figures = []
-    for recovery, (killed_ns, next_ns) in zip(recoveries(run), itertools.pairwise([*kills_ns, math.inf]), strict=True):
+    for killed_ns, next_ns in itertools.pairwise([*kills_ns, math.inf]):
+        recovery = (next((end for end in ends_ns if killed_ns < end <= next_ns), math.inf) - killed_ns) / 1e9
         marks = [killed_ns]
         for names in (("task.failed", "worker.lost", "job.restarting"), ("task.restoring",), ("job.running",)):
             marks.append(next(each["at_ns"] for each in events
@@ -178,7 +184,7 @@ class Job:
         self.step("small-test", self.small_test)
         first = self.step("cost", lambda folder: self.import_model(
             folder, most, f"--measure-cost={self.options.cost_records}"))
-        rate = max(10, round(most * BUSY / max(first["busy"], BUSY)))
+        rate = max(10, round(most * BUSY[self.name] / max(first["busy"], BUSY[self.name])))
         return self.step("model", lambda folder: self.import_model(folder, rate))
 
     def predict(self, interval_s: float, after_s: float) -> dict[str, float]:
@@ -194,16 +200,17 @@ class Job:
 
         return medians(self.step(f"predicted-{interval_s:g}s-{after_s:g}s", simulate))
 
-    def kill_really(self, interval_s: float, after_s: float, kills: int) -> list[dict[str, float]]:
-        model, predicted = self.model(), self.predict(interval_s, after_s)
+    def kill_really(self, interval_s: float, after_s: float, kills: int, outage_s: float) -> list[dict[str, float]]:
+        """`outage_s` is the time that each kill gets before the next cycle with a kill begins."""
+        model = self.model()
         # A checkpoint with the whole state precedes the first kill, and each further kill follows a recovery.
         first_s = self.options.fill + math.ceil(interval_s)
-        period_s = math.ceil(interval_s + after_s + 1.1 * max(predicted["recovery"], predicted["output gap"]))
+        period_s = math.ceil(interval_s + after_s + outage_s)
 
         def run(folder: Path) -> list[dict[str, float]]:
             write_orders(folder / "orders.jsonl", (first_s + kills * period_s) * model["rate"], model["keys"])
             faults = [kill(first_s + each * period_s, after_s, "worker-1") for each in range(kills)]
-            test = self.write_test(folder, interval_s, {"rate": f"{model['rate']}/s"}, faults, [PRODUCTION_JVM])
+            test = self.write_test(folder, interval_s, {"rate": f"{model['rate']}/s"}, faults, [PRODUCTION_JVM, MEASURE_WORK])
             # The two fault-free runs share the cores. The run with the kills follows, and has them to itself.
             self.wavetank(folder, "test", test, "--wall-time", "--jobs", 2, "--failures", folder,
                           "--keep", folder / "keep", "--json", folder / "results.json")
@@ -226,8 +233,10 @@ class Job:
 
 def check_prediction(job: Job) -> bool:
     model, predicted = job.model(), job.predict(INTERVAL_S, INTERVAL_S / 2)
-    runs = job.kill_really(INTERVAL_S, INTERVAL_S / 2, job.options.kills)
+    runs = job.kill_really(INTERVAL_S, INTERVAL_S / 2, job.options.kills, 2.5 * predicted["recovery"])
     real = medians(runs)
+    if math.isinf(real["recovery"]):
+        raise NotMeasured("most recoveries had not finished at the next kill")
     print(f"\n{job.name}: {model['rate']} records/s, {model['keys']} keys, {model['state']} of state, "
           f"{model['busy']:.0%} busy; seconds, medians of {len(runs)} kills")
     print(f"  {'':12}{'predicted':>10}{'real':>8}{'range':>14}{'error':>8}")
@@ -248,9 +257,13 @@ def check_prediction(job: Job) -> bool:
 def check_interval(job: Job) -> bool:
     job.model()
     interval_s = job.step("tune", job.tune)
-    kept = [run["output gap"] for run in job.kill_really(interval_s, 0, min(job.options.kills, 2))]
-    # One run shows that a limit can be broken.
-    broken = [run["output gap"] for run in job.kill_really(4 * interval_s, 0, 1)]
+
+    def gaps(every_s: float, kills: int) -> list[float]:
+        outage_s = 1.1 * job.predict(every_s, 0)["output gap"]
+        return [run["output gap"] for run in job.kill_really(every_s, 0, kills, outage_s)]
+
+    # One kill shows that a limit can be broken.
+    kept, broken = gaps(interval_s, min(job.options.kills, 2)), gaps(4 * interval_s, 1)
     print(f"\ninterval: for an output gap below {GAP_LIMIT_S} s, `tune` recommends {interval_s:g} s")
     print(f"  {'met' if max(kept) < GAP_LIMIT_S else 'MISSED'}: the longest gap of {len(kept)} kills is "
           f"{max(kept):.1f} s (predicted median: {job.predict(interval_s, 0)['output gap']:.1f} s)")
