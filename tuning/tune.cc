@@ -7,6 +7,7 @@
 #include <cmath>
 
 #include "scenarios/text/without_effect.h"
+#include "systems/barrier/trace/sampled_cost.h"
 #include "tuning/assessment.h"
 #include "tuning/closed_forms.h"
 #include "tuning/decision.h"
@@ -91,6 +92,14 @@ std::vector<Calibration> calibrate(const Measured& measured, const Sample& sampl
   return rows;
 }
 
+/// A run names this difference only beside a limit in `expect`, but every figure of the recommendation depends on it.
+void note_sampled_cost(const scenarios::Scenario& scenario, Tuning& tuning) {
+  if (!barrier::is_barrier(scenario)) return;
+  const std::string caveat = barrier::sampled_cost_caveat(scenario);
+  const auto repeats = [&](const std::string& note) { return note.starts_with(caveat); };
+  if (!caveat.empty() && std::ranges::none_of(tuning.notes, repeats)) add_urgent_caveat(tuning, caveat);
+}
+
 /// What the runs of the recommendation report besides their figures.
 void note_runs(const Sample& sample, Tuning& tuning) {
   std::vector<std::string>& notes = tuning.notes;
@@ -100,6 +109,7 @@ void note_runs(const Sample& sample, Tuning& tuning) {
       if (std::ranges::count(notes, difference.text) == 0) add_urgent_caveat(tuning, difference.text);
     if (run->result.accounting) late = std::max(late, run->result.accounting->late);
   }
+  note_sampled_cost(sample.scenario(), tuning);
   if (sample.failures.size() == 1) {
     const std::optional<scenarios::FaultPhase>& phase = sample.failures.front()->result.phase;
     notes.emplace_back(phase && phase->worst

@@ -269,13 +269,13 @@ class TestedDraft {
   }
 
   void choose_cost(double seconds, double busiest) {
-    choices_.choose("engine.costs.per_record",
-                    format_option(CpuTime{std::max(1ll, std::llround(rounded(std::min(seconds, 1e4)) * 1e12))}),
-                    Basis::kMeasured, fmt::format("the busiest tasks are {:.0f} % busy at this rate", 100 * busiest));
+    const std::string cost =
+        format_option(CpuTime{std::max(1ll, std::llround(rounded(std::min(seconds, 1e4)) * 1e12))});
+    choices_.choose("engine.costs.per_record", cost, Basis::kMeasured,
+                    fmt::format("the busiest tasks are {:.0f} % busy at this rate", 100 * busiest));
     choices_.choose("engine.costs.per_byte_serialised", "1ps", Basis::kDerived, "included in the cost per record");
-    choices_.remark(
-        "Warning: the cost was measured on the sample's few keys. A real job can catch up at less than half that "
-        "speed, above all with RocksDB. Before you rely on a time limit, give job.busy from Flink's dashboard.");
+    choices_.choose("flink_sampled_cost", cost, Basis::kDerived,
+                    "production's cost can be higher; job.busy settles that");
     // Only for the length of the run.
     choices_.guess("job.busy", fmt::format("{:.0f}%", 100 * std::min(busiest, 0.9)), "");
   }

@@ -11,10 +11,11 @@ inline constexpr DifferenceName kFlinkAdaptiveSlotTimeout{
     "flink-adaptive-slot-timeout",
     "The job had no slot for more than 5 min. Flink's adaptive scheduler then fails it, unless its "
     "resource-wait-timeout is raised."};
-inline constexpr DifferenceName kFlinkCrashDetection{"flink-crash-detection",
-                                                     "The job used up its restarts after a crash that Flink notices "
-                                                     "only through heartbeats, and a worker was back within "
-                                                     "the heartbeat timeout."};
+inline constexpr DifferenceName kFlinkCrashDetection{
+    "flink-crash-detection",
+    "The job used up its restarts after a crash that Flink notices "
+    "only through heartbeats, and a worker was back within "
+    "the heartbeat timeout. Or its restart delay began at such a crash, and so earlier than Flink's."};
 inline constexpr DifferenceName kFlinkHangTimeouts{
     "flink-hang-timeouts", "The job restarted because a deployment or a commit hung. Flink keeps waiting."};
 inline constexpr DifferenceName kFlinkHeartbeatPhase{
@@ -63,6 +64,10 @@ inline constexpr DifferenceName kFlinkRpcTimeout{
     "flink-rpc-timeout",
     "Messages were lost, or delayed by 5 s or more. Flink's data connections can resume later, and a timeout that is "
     "not simulated can restart the job."};
+inline constexpr DifferenceName kFlinkSampledCost{
+    "flink-sampled-cost",
+    "The cost of a record was measured on a sample, and a job with production's state can catch up more slowly. Give "
+    "job.busy, or accept this if the sample had as many keys as production."};
 inline constexpr DifferenceName kFlinkSavepointRead{
     "flink-savepoint-read", "A rescaled task downloaded whole snapshots. Flink reads only its key groups."};
 inline constexpr DifferenceName kFlinkSavepointStop{
@@ -122,6 +127,7 @@ inline constexpr std::array kDifferenceNames{kFlinkAdaptiveSlotTimeout,
                                              kFlinkResubmission,
                                              kFlinkRetractions,
                                              kFlinkRpcTimeout,
+                                             kFlinkSampledCost,
                                              kFlinkSavepointRead,
                                              kFlinkSavepointStop,
                                              kFlinkSharedFiles,

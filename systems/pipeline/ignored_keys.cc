@@ -25,7 +25,7 @@ void add_barrier_keys(std::vector<IgnoredKey>& keys) {
       keys.push_back({"engine." + option.name, "", kBarrierOnly});
   for (const char* key :
        {"engine.consensus.remove_after", "engine.queues.store_operations", "engine.request.retry_storage_errors",
-        "flink_version", "flink_set_in_job", "flink_high_availability"})
+        "flink_version", "flink_set_in_job", "flink_high_availability", "flink_sampled_cost"})
     keys.push_back({key, "", kBarrierOnly});
 }
 

@@ -72,6 +72,16 @@ class Workers(ModelCase):
         self.reaches("flink-crash-detection", flink(COPY, "at: 10s, kill: owner-of(in), restart_after: 5s"),
                      "engine.restart={strategy: fixed, attempts: 1, scope: job}")
 
+    def test_a_restart_delay_that_began_before_flink_would_notice_the_crash(self):
+        self.reaches_gap("flink-crash-detection", 5000,
+                         flink(COPY, "at: 10s, kill: owner-of(in), restart_after: 5s", duration="80s"),
+                         "engine.restart={strategy: fixed, initial: 30s, scope: job}", unless="faults=[]")
+
+    def test_sampled_cost(self):
+        text = flink(COPY, "at: 10s, kill: owner-of(in), restart_after: 5s", duration="80s")
+        self.reaches_gap("flink-sampled-cost", 3000, text, "engine.costs.per_record=50ms", "flink_sampled_cost=50ms",
+                         unless="engine.costs.per_record=49ms")
+
     def test_worker_replacement(self):
         self.reaches("flink-worker-replacement", flink(KEYED, "at: 11s, kill: owner-of(sums/0), restart_after: 1s"),
                      "expect.output_gap=25s", "engine.slots.retained=false", unless="engine.slots.retained=true")

@@ -137,11 +137,18 @@ class TestedJobs(Importing):
         self.assertAlmostEqual(busy[1], 2 * busy[0], delta=1)
         self.assertGreater(busy[0], 1)
         self.assertNotIn("job.busy", table)
-        self.assertIn("Warning: the cost was measured", self.output)
+        self.assertEqual(table["flink_sampled_cost"].split()[0], table["engine.costs.per_record"].split()[0])
         for key in ("engine.costs.per_record", "engine.startup.process", "engine.startup.first_tasks"):
             self.assertTrue(table[key].endswith(" measured"), key)
         self.has(table, {"job.sinks.results.mode": "transactional measured",
                          "engine.transaction_timeout": "1h measured"})
+
+    def test_a_limit_that_a_higher_cost_would_break_is_inconclusive_until_the_load_is_given(self):
+        self.model("profiles.measured.json", "config.yaml", settings=["workload.rate=400/s", "workload.keys.count=100"])
+        limit = ("--set", "expect.recovery_time.max=10min", "--seed", "1", "--failures", "")
+        self.assertIn("flink-sampled-cost", self.wavetank("run", "job.yaml", *limit, code=6))
+        self.wavetank("run", "job.yaml", *limit, "--set", "job.busy=50%")
+        self.assertIn("measured on a sample", self.wavetank("tune", "job.yaml", "--runs", "6"))
 
     def test_a_cost_counts_blocking_but_not_the_wait_for_a_core(self):
         for running_s, runnable_s, busy_s in ((1, 3, 4), (0.2, 0, 1), (1, 5, 1)):

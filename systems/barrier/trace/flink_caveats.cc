@@ -14,6 +14,7 @@
 #include "systems/barrier/difference_names.h"
 #include "systems/barrier/text/lints.h"
 #include "systems/barrier/trace/flink_network.h"
+#include "systems/barrier/trace/sampled_cost.h"
 #include "systems/barrier/trace/slot_waits.h"
 #include "systems/pipeline/caveats.h"
 #include "systems/pipeline/guarantee.h"
@@ -28,6 +29,8 @@ constexpr Duration kBrokerExpiryCheckInterval = 10_s;
 constexpr Duration kLongestBrokerFailover = 39_s;
 /// The default of max.block.ms, less the time that a returning broker needs to lead again.
 constexpr Duration kBlockingBrokerOutage = 50_s;
+/// Flink's default, which is too short to hide the time in which heartbeats fail.
+constexpr Duration kDefaultRestartDelay = 1_s;
 
 /// What happened in a run, as far as a difference from Flink depends on it.
 struct Exposure {
@@ -247,6 +250,11 @@ class FlinkCaveats {
     const Duration detection = heartbeat.rpc_failures == 0
                                    ? heartbeat.timeout
                                    : std::min(heartbeat.timeout, heartbeat.interval * heartbeat.rpc_failures);
+    if (met_.isolated_crash && config_.restart.initial > kDefaultRestartDelay)
+      add_timing(kFlinkCrashDetection,
+                 "The restart delay began as soon as a worker crashed. Its tasks had no peers on other workers, so "
+                 "Flink's delay begins only when the heartbeats fail.",
+                 {.slower = std::min(detection, config_.restart.initial)});
     if (met_.worker_replaced)
       add_timing(
           kFlinkWorkerReplacement,
@@ -257,6 +265,11 @@ class FlinkCaveats {
       details_.caveats.emplace_back(
           "The job waited for slots during the cluster's start-up time. An older standalone cluster refuses the "
           "request and spends restart attempts: set engine.slots.startup_time to 0s to simulate one.");
+  }
+
+  void add_costs() {
+    if (std::string text = sampled_cost_caveat(scenario_); !text.empty())
+      add_timing(kFlinkSampledCost, std::move(text), {.slower = sampled_cost_delay(scenario_, longest_recovery_)});
   }
 
   void add_coordinators() {
@@ -412,6 +425,7 @@ Duration restart_cost(const engine::EngineConfig& config) {
 void add_flink_caveats(const scenarios::Scenario& scenario, const FinishedRun& run, Details& details) {
   FlinkCaveats caveats(scenario, run, details);
   caveats.add_workers();
+  caveats.add_costs();
   caveats.add_coordinators();
   caveats.add_network();
   caveats.add_timeouts();

@@ -44,6 +44,10 @@ const OptionTable& real_job_options() {
                  "Whether the real Flink cluster has high availability. Unless it has, a run in which the job survives "
                  "the loss of its only coordinator is inconclusive.")
               .one_of({"unknown", "enabled", "disabled"}),
+          option(
+              "flink_sampled_cost", &PipelineSpec::flink_sampled_cost,
+              "The cost per record that `import flink --measure-cost` measured on a sample. While "
+              "engine.costs.per_record has this value, a time limit that a higher cost would break is inconclusive."),
       });
   return table;
 }

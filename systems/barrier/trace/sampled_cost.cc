@@ -1,0 +1,40 @@
+// A job that is busy for the share u of its time needs D / (1 - u) to recover from an outage of length D.
+#include "systems/barrier/trace/sampled_cost.h"
+
+#include <fmt/format.h>
+
+#include "systems/barrier/text/utilisation.h"
+#include "systems/pipeline/caveats.h"
+
+namespace wavetank::barrier {
+namespace {
+
+/// Real jobs caught up as if a record cost up to 2.4 times the sample's figure (docs/model/measurements.md).
+constexpr double kSampledCostFactor = 2.5;
+/// Closer to its capacity, a job's recovery has no useful bound.
+constexpr double kMostBoundedShare = 0.99;
+
+}  // namespace
+
+std::string sampled_cost_caveat(const scenarios::Scenario& scenario) {
+  const CpuTime sampled = pipeline::pipeline_of(scenario).flink_sampled_cost;
+  if (sampled.ps == 0 || sampled != pipeline::engine_of(scenario).costs.per_record) return "";
+  const double share = utilisation_of(scenario).share();
+  const std::string effect =
+      kSampledCostFactor * share > kMostBoundedShare
+          ? "might not keep up"
+          : fmt::format("would be {:.0f} % busy, not {:.0f} %", 100 * kSampledCostFactor * share, 100 * share);
+  return fmt::format(
+      "The cost of a record was measured on a sample. With production's state it can be {:g} times as high, and the "
+      "job then {}. Use --set job.busy=… with the figure from Flink's dashboard.",
+      kSampledCostFactor, effect);
+}
+
+Duration sampled_cost_delay(const scenarios::Scenario& scenario, Duration recovery) {
+  const double share = utilisation_of(scenario).share();
+  const double highest = kSampledCostFactor * share;
+  if (highest > kMostBoundedShare) return pipeline::kUnbounded;
+  return Duration{static_cast<int64_t>(static_cast<double>(recovery.ns) * (highest - share) / (1 - highest))};
+}
+
+}  // namespace wavetank::barrier
