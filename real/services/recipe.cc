@@ -14,38 +14,61 @@
 #include "scenarios/text/section_reader.h"
 
 namespace wavetank::real {
-namespace {
 
 const OptionTable& recipe_options() {
   using R = Recipe;
   static const OptionTable table(
       "a recipe",
-      {wavetank::option("summary", &R::summary, "One line on the product."),
-       wavetank::option("programs", &R::programs, "The programs that must be installed.").must_be_given(),
-       wavetank::option("folders", &R::folders, "Patterns of folders that are searched before the PATH."),
+      {wavetank::option("summary", &R::summary, "One line that describes the product to the reader."),
+       wavetank::option(
+           "programs", &R::programs,
+           "The programs that must be installed. The scripts' `PATH` has only their folders and the system's.")
+           .must_be_given(),
+       wavetank::option(
+           "folders", &R::folders,
+           "Patterns of folders that are searched before your `PATH`, such as `/usr/lib/postgresql/*/bin`."),
        wavetank::option("debian", &R::debian, "The Debian packages that have the programs."),
-       wavetank::option("conda_forge", &R::conda_forge, "The packages of conda-forge that have them."),
-       wavetank::option("maven", &R::maven, "The jars on the class path, each as GROUP:ARTIFACT:VERSION."),
-       wavetank::option("maven_imports", &R::maven_imports, "The POMs that pin the versions of their dependencies."),
+       wavetank::option("conda_forge", &R::conda_forge, "The conda-forge packages that have the programs."),
+       wavetank::option(
+           "maven", &R::maven,
+           "Jars, each as GROUP:ARTIFACT:VERSION. With their dependencies, they are the scripts' `CLASSPATH`."),
+       wavetank::option("maven_imports", &R::maven_imports,
+                        "POMs that pin the versions of those dependencies, each as GROUP:ARTIFACT:VERSION."),
        wavetank::option("maven_exclusions", &R::maven_exclusions, "Unwanted dependencies, each as GROUP:ARTIFACT."),
-       wavetank::option("port", &R::port, "The default port of its clients.").must_be_given(),
-       wavetank::option("ready", &R::ready, "Text that it prints when it is ready."),
-       wavetank::option("cluster", &R::cluster, "Whether several members form a cluster."),
-       wavetank::option("properties", &R::properties, "Its settings, each as KEY=VALUE."),
-       wavetank::option("start", &R::start, "A shell script, whose arguments are the properties.").must_be_given(),
-       wavetank::option("read", &R::read, "A shell script that prints the rows of the query in its argument."),
-       wavetank::option("format", &R::format, "The format of those rows.").one_of({"jsonl", "csv", "tsv", "lines"}),
-       scenarios::collection("timeouts", "The settings that limit how long a client may be away, by name.")});
+       wavetank::option("port", &R::port, "The default of the service's `port`, to which clients connect.")
+           .must_be_given(),
+       wavetank::option("ready", &R::ready,
+                        "The default of the service's `ready`: text that the product prints when it is ready."),
+       wavetank::option("cluster", &R::cluster,
+                        "Whether `start` joins the members of a service with a `count` into a cluster."),
+       wavetank::option("properties", &R::properties,
+                        "Default settings, each as KEY=VALUE. `${WAVETANK_PORT}` and the variables of commands, such "
+                        "as `${WAVETANK_DATA}`, expand."),
+       wavetank::option("start", &R::start,
+                        "A script for `sh -e`, whose arguments are the properties. It gets `WAVETANK_PORT`.")
+           .must_be_given(),
+       wavetank::option("read", &R::read,
+                        "A script that prints all rows of the query in `$1`, as an output's `command` does. It gets "
+                        "`WAVETANK_PORT`, and the service's name as `WAVETANK_HOST`."),
+       wavetank::option("format", &R::format, "The format of the rows that `read` prints.")
+           .one_of({"jsonl", "csv", "tsv", "lines"}),
+       scenarios::collection("timeouts",
+                             "The settings that limit how long a client may be away, by name, as in `consumer_timeout: "
+                             "{default: 30min, unit: 1ms}`.")});
   return table;
 }
 
 const OptionTable& recipe_timeout_options() {
   static const OptionTable table(
-      "a timeout", {wavetank::option("default", &RecipeTimeout::value, "The product's default; none if it is off."),
-                    wavetank::option("unit", &RecipeTimeout::unit, "The unit of a plain number."),
-                    wavetank::option("times", &RecipeTimeout::times, "For how many such periods the product waits.")});
+      "a timeout",
+      {wavetank::option("default", &RecipeTimeout::value, "The product's default. With 0s, the timeout never expires."),
+       wavetank::option("unit", &RecipeTimeout::unit, "The unit of a plain number in a property."),
+       wavetank::option("times", &RecipeTimeout::times,
+                        "For how many such periods the product waits, as for three missed heartbeats.")});
   return table;
 }
+
+namespace {
 
 /// Coordinates become part of a POM, so they have no character that XML would read.
 bool are_maven_coordinates(const std::vector<std::string>& items, size_t parts) {

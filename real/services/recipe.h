@@ -38,6 +38,10 @@ struct Recipe {
   std::vector<RecipeTimeout> timeouts = {};
 };
 
+/// The keys of a recipe file, and those of each entry of its `timeouts`. docs/reference.md prints their descriptions.
+const OptionTable& recipe_options();
+const OptionTable& recipe_timeout_options();
+
 /// The text of each file in real/recipes, by its stem. The build generates this function.
 std::map<std::string, std::string> built_in_recipes();
 
