@@ -125,7 +125,7 @@ class ApplicationTest {
     return {.run = run,
             .record_of = [this](const scenarios::RunResult& result) { return runs_.record_of(result); },
             .asked_of = asked_of_real,
-            .tell = tell,
+            .report_progress = tell,
             .searches = searches(),
             .quick = request_.real.quick,
             .virtual_time = runs_.options().deterministic};

@@ -172,36 +172,38 @@ Result<scenarios::SuiteResult> judge_stored(const std::string& path, const real:
 }  // namespace
 
 void add_real_options(CLI::App& command, Request& request, std::vector<CLI::Option*>& options) {
-  RealRequest& own = request.real;
+  RealRequest& real_request = request.real;
   const auto add = [&](const char* name, const char* type, std::string& value, const char* help) {
     options.push_back(command.add_option(name, value, help)->type_name(type));
   };
-  add("--kafka-home", "DIR", own.kafka_home, "Kafka's folder (default: $KAFKA_HOME, or the one of --install-kafka)");
-  add("--keep", "DIR", own.keep, "Keep each run's logs, data and record in a new folder below this one");
+  add("--kafka-home", "DIR", real_request.kafka_home,
+      "Kafka's folder (default: $KAFKA_HOME, or the one of --install-kafka)");
+  add("--keep", "DIR", real_request.keep, "Keep each run's logs, data and record in a new folder below this one");
   options.insert(options.end(),
                  {command.add_flag_callback(
-                      "--no-isolation", [&own] { own.isolated = false; },
+                      "--no-isolation", [&real_request] { real_request.isolated = false; },
                       "Run on this machine's own network, without namespaces and without network faults"),
-                  command.add_flag("--deterministic", own.deterministic,
+                  command.add_flag("--deterministic", real_request.deterministic,
                                    "Run in virtual time, so that the same seed gives the same run"),
-                  command.add_flag("--wall-time", own.wall_time,
+                  command.add_flag("--wall-time", real_request.wall_time,
                                    "Run in wall time, although a Flink job or a reproducer defaults to virtual time")});
   if (command.get_name() == "sweep" || command.get_name() == "test")
-    add("--budget", "TIME", own.budget,
+    add("--budget", "TIME", real_request.budget,
         command.get_name() == "sweep"
             ? "Stop trying faults after this time (default: 30min)"
             : "Stop trying faults this long after the first (default: 2h for the standard set, 10min for more)");
   if (command.get_name() == "explore" || command.get_name() == "test") {
-    options.push_back(command.add_flag("--quick", own.quick,
+    options.push_back(command.add_flag("--quick", real_request.quick,
                                        "Try only about 25 faults, which touch every kind of node, step and fault"));
-    add("--resume", "FILE", own.resume,
+    add("--resume", "FILE", real_request.resume,
         "Keep the search's progress in this file, and skip the faults that passed before");
-    add("--reference", "FILE", own.reference,
+    add("--reference", "FILE", real_request.reference,
         "Keep the fault-free runs in this file, so that a later test or another shard needs only one");
-    add("--longest-error", "TIME", own.longest_error, "Let an error or a delay last up to this long (default: 60s)");
-    add("--longest-outage", "TIME", own.longest_outage,
+    add("--longest-error", "TIME", real_request.longest_error,
+        "Let an error or a delay last up to this long (default: 60s)");
+    add("--longest-outage", "TIME", real_request.longest_outage,
         "The longest outage to survive, which a search in virtual time tries (default: 20min; 0s: none)");
-    add("--outage-budget", "TIME", own.outage_budget,
+    add("--outage-budget", "TIME", real_request.outage_budget,
         "Time for the long outages, in addition to --budget (default: 15min)");
   }
   for (CLI::Option* option : options) option->group("Real processes");

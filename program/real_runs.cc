@@ -215,9 +215,9 @@ tl::expected<std::unique_ptr<RealRuns>, int> RealRuns::open(const Request& reque
 
 void RealRuns::use_virtual_time(bool wanted) {
   if (std::exchange(options_.deterministic, wanted) == wanted || given_real_options) return;
-  real::RealOptions telling = options_;
-  telling.progress = [](const std::string& line) { fmt::print(stderr, "{}\n", line); };
-  options_.kafka.prepared = wanted ? real::prepare_for_virtual_time(telling) : "";
+  real::RealOptions with_progress = options_;
+  with_progress.progress = [](const std::string& line) { fmt::print(stderr, "{}\n", line); };
+  options_.kafka.prepared = wanted ? real::prepare_for_virtual_time(with_progress) : "";
 }
 
 void RealRuns::use_learning(real::Learning learning) {
@@ -236,10 +236,10 @@ Result<real::Record> RealRuns::record_of(const scenarios::RunResult& run) const 
 
 scenarios::RunResult RealRuns::run_one(const scenarios::Scenario& scenario, uint64_t seed,
                                        const RealBatch& batch) const {
-  real::ApplicationRun own = learning_.run;
-  own.reordered = batch.input_of(seed) == real::InputVariant::kReordered;
-  own.longest_work = batch.longest_work;
-  const std::unique_ptr<real::Experiment> experiment = experiment_of(scenario, own);
+  real::ApplicationRun seed_run = learning_.run;
+  seed_run.reordered = batch.input_of(seed) == real::InputVariant::kReordered;
+  seed_run.longest_work = batch.longest_work;
+  const std::unique_ptr<real::Experiment> experiment = experiment_of(scenario, seed_run);
   // Shrinking makes up plans that real processes may not be able to carry out.
   if (const std::vector<scenarios::Problem> problems = experiment->problems(options_.isolated); !problems.empty())
     return real::set_up_failure(scenario, seed, {ErrorCode::kInvalid, problems.front().message});
@@ -267,8 +267,8 @@ scenarios::RunResult RealRuns::run_one(const scenarios::Scenario& scenario, uint
   // The failure of an exact reproducer has had this check.
   if (batch.origin.empty() && scenario.reproduces.mode.empty())
     real::add_control_runs(scenario,
-                           {.experiment_of = [&](const auto& each) { return experiment_of(each, own); },
-                            .tell = options.progress,
+                           {.experiment_of = [&](const auto& each) { return experiment_of(each, seed_run); },
+                            .report_progress = options.progress,
                             .options = options},
                            outcome);
   real::accept_known_failures(scenario, result);

@@ -24,7 +24,7 @@
 namespace wavetank::cli {
 namespace {
 
-void tell_progress(const std::string& line) { fmt::print(stderr, "{}\n", escape::terminal(line)); }
+void print_progress(const std::string& line) { fmt::print(stderr, "{}\n", escape::terminal(line)); }
 
 /// Without --budget, the standard set may take this long, and further faults end much earlier.
 constexpr Duration kDefaultBudget = 7200_s;
@@ -34,7 +34,7 @@ constexpr Duration kDefaultFurtherBudget = 600_s;
 real::SearchSettings search_settings(const Request& request, const RealRuns& runs) {
   const bool has_budget = !request.real.budget.empty();
   return {.experiment_of = [&runs](const scenarios::Scenario& scenario) { return runs.experiment(scenario); },
-          .tell = tell_progress,
+          .report_progress = print_progress,
           .options = runs.options(),
           .began = runs.test_began(),
           .deadline = scenarios::wall_clock() + (has_budget ? runs.budget() : kDefaultBudget),
@@ -88,11 +88,11 @@ Result<real::SearchResult> resume_search(const Request& request, const real::Sea
                   request.real.quick ? "/quick" : "");
   settings.earlier = progress->faults_of(fingerprint);
   if (settings.earlier.empty())
-    tell_progress(request.real.resume +
-                  " has no progress for this scenario, these files and these libraries, so the search begins anew.");
+    print_progress(request.real.resume +
+                   " has no progress for this scenario, these files and these libraries, so the search begins anew.");
   Result<real::SearchResult> found = real::search_for_failure(subject, settings);
   if (const Result<void> written = found ? progress->add(fingerprint, found->summary) : Result<void>(); !written)
-    tell_progress("warning: --resume: " + written.error().message);
+    print_progress("warning: --resume: " + written.error().message);
   return found;
 }
 
@@ -103,7 +103,7 @@ Result<scenarios::SuiteResult> run_search(const Request& request, real::SearchSu
                                           scenarios::SuiteResult fault_free) {
   if (const real::KafkaInstallation& kafka = runs.options().kafka;
       !kafka.prepared.empty() && !real::has_class_archive(kafka)) {
-    tell_progress("Preparing a faster start of the brokers, once for this machine.");
+    print_progress("Preparing a faster start of the brokers, once for this machine.");
     real::create_class_archive(kafka);
   }
   // A reproducer measures the commit interval again, and its digest must not depend on that.

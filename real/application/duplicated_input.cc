@@ -85,9 +85,9 @@ Result<void> check_offsets_in_results(const ApplicationSpec& spec, const Record&
     const Stream* const topic = fault_free.stream(input.name, true);
     if (input.duplicate == Probability::never() || !input.is_topic() || topic == nullptr) continue;
     for (const Stream& output : fault_free.streams) {
-      const OutputSpec own = spec.output(output.name);
-      if (output.kind == Stream::Kind::kInput || own.guarantee == "none") continue;
-      if (const std::string column = column_with_offsets(output, own, *topic); !column.empty())
+      const OutputSpec output_spec = spec.output(output.name);
+      if (output.kind == Stream::Kind::kInput || output_spec.guarantee == "none") continue;
+      if (const std::string column = column_with_offsets(output, output_spec, *topic); !column.empty())
         return tl::unexpected(
             Error{ErrorCode::kInvalid,
                   fmt::format("the field `{}` of {} seems to hold offsets of {}, which `duplicate` shifts", column,
@@ -131,11 +131,12 @@ std::optional<scenarios::FailureCause> cause_in_duplicates(const Record& record,
   const DamagedResult& first = damaged.front();
   const Calls calls(record);
   Story story(calls, {});
-  story.say(fmt::format("Wavetank sent {} twice, as an upstream retry does.", quantity(twice.size(), "input record")));
+  story.add_text(
+      fmt::format("Wavetank sent {} twice, as an upstream retry does.", quantity(twice.size(), "input record")));
   if (first.inputs.size() == 1 && was_sent_twice(first.inputs.front()))
-    story.say(fmt::format("One of them was {}.", place_text(record.input[first.inputs.front()])));
-  story.say(fmt::format("The result `{}` in {} is {}.", first.text, first.output,
-                        first.kind == DamagedResult::Kind::kDuplicated ? "duplicated" : "wrong"));
+    story.add_text(fmt::format("One of them was {}.", place_text(record.input[first.inputs.front()])));
+  story.add_text(fmt::format("The result `{}` in {} is {}.", first.text, first.output,
+                             first.kind == DamagedResult::Kind::kDuplicated ? "duplicated" : "wrong"));
   return story.as(kKeptDuplicate);
 }
 

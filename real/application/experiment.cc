@@ -262,8 +262,10 @@ class ApplicationExperiment final : public Experiment {
   }
 
   void add_programs(Setup& setup) const {
-    if (const ProgramSpec& own = spec_.setup; !own.command.empty())
-      setup.roles.push_back({.role = own.name, .command = {own.command, own.env, spec_.directory}, .once = true});
+    if (const ProgramSpec& setup_program = spec_.setup; !setup_program.command.empty())
+      setup.roles.push_back({.role = setup_program.name,
+                             .command = {setup_program.command, setup_program.env, spec_.directory},
+                             .once = true});
     for (const ProgramSpec& program : spec_.all_programs())
       setup.roles.push_back({.role = program.name,
                              .command = {program.command, program.env, directory_of(program)},

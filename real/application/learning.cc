@@ -23,9 +23,10 @@ StrictOutputs strict_in_all(const Experiment& experiment, const FaultFreeRecords
   };
   StrictOutputs all = met_in(records.steady.at(0));
   const auto narrow = [&](const Record& record) {
-    const StrictOutputs own = met_in(record);
+    const StrictOutputs met_here = met_in(record);
     for (const auto member : {&StrictOutputs::ordered, &StrictOutputs::without_duplicates})
-      std::erase_if(all.*member, [&](const std::string& name) { return std::ranges::count(own.*member, name) == 0; });
+      std::erase_if(all.*member,
+                    [&](const std::string& name) { return std::ranges::count(met_here.*member, name) == 0; });
   };
   std::for_each(records.steady.begin() + 1, records.steady.end(), narrow);
   if (records.burst) narrow(*records.burst);
@@ -91,7 +92,8 @@ std::string lack_of_results(const Learning& learning, const Record& first) {
     return {};
   std::string logs = review.notes(first.header).silence_advice;
   for (NodeId node = 0; node < first.header.nodes.size(); ++node)
-    if (const RecordedNode& own = first.header.nodes[node]; own.is_program() && own.name == own.role + "-1")
+    if (const RecordedNode& recorded = first.header.nodes[node];
+        recorded.is_program() && recorded.name == recorded.role + "-1")
       logs += first.log_tail(node);
   if (!empty.empty()) return fmt::format("the application read its input, but wrote no result: {}\n{}", silent, logs);
   const std::set<std::string> internal = internal_topics(first);
@@ -105,14 +107,14 @@ std::string lack_of_results(const Learning& learning, const Record& first) {
 }
 
 scenarios::Scenario with_learning(scenarios::Scenario scenario, const Learning& learning) {
-  ApplicationSpec& own = *application_of(scenario);
+  ApplicationSpec& application_spec = *application_of(scenario);
   for (const LearntOutput& output : learning.outputs) {
-    const auto known = std::ranges::find(own.outputs, output.spec.name, &OutputSpec::name);
-    (known == own.outputs.end() ? own.outputs.emplace_back() : *known) = output.spec;
+    const auto known = std::ranges::find(application_spec.outputs, output.spec.name, &OutputSpec::name);
+    (known == application_spec.outputs.end() ? application_spec.outputs.emplace_back() : *known) = output.spec;
   }
   for (const scenarios::ClientFact& fact :
        lasting_facts(learning.results.at(0).real.value_or(scenarios::RealRun()).clients))
-    own.clients.push_back(fact.name + "=" + fact.value);
+    application_spec.clients.push_back(fact.name + "=" + fact.value);
   return scenario;
 }
 

@@ -60,9 +60,9 @@ std::optional<uint64_t> Pace::affordable_input(const Observation& now) {
 
 std::unique_ptr<Output> watch_pace(Site& site, Duration longest) { return std::make_unique<PaceWatch>(site, longest); }
 
-std::optional<uint64_t> affordable_input_in(const std::string& trouble) {
-  if (!trouble.starts_with(kTooSlowForInput)) return std::nullopt;
-  return std::strtoull(trouble.c_str() + kTooSlowForInput.size(), nullptr, 10);
+std::optional<uint64_t> affordable_input_in(const std::string& problem) {
+  if (!problem.starts_with(kTooSlowForInput)) return std::nullopt;
+  return std::strtoull(problem.c_str() + kTooSlowForInput.size(), nullptr, 10);
 }
 
 }  // namespace wavetank::real

@@ -115,30 +115,31 @@ class ApplicationSystem final : public System, public scenarios::SyntaxExtension
   }
   Duration duration() const override { return read_input(spec).map(duration_of).value_or(0_s); }
 
-  void prepare_merge(Node& /*inherited*/, Node& own, const std::filesystem::path& from,
+  void prepare_merge(Node& /*inherited*/, Node& overriding, const std::filesystem::path& from,
                      const std::filesystem::path& to) const override {
     const auto rebase = [&](Node* path) {
       if (path == nullptr || path->kind != Node::Kind::kScalar || from == to) return;
       path->text = std::filesystem::absolute(from / path->text).lexically_normal();
     };
-    bool has_command = scenarios::child_node(scenarios::child_node(&own, "workers"), "command") != nullptr;
-    if (const Node* const programs = own.find("programs"))
+    bool has_command = scenarios::child_node(scenarios::child_node(&overriding, "workers"), "command") != nullptr;
+    if (const Node* const programs = overriding.find("programs"))
       for (const Node::Entry& program : programs->entries) has_command |= program.value.find("command") != nullptr;
     for (const char* key : {"jar", "script"})
-      has_command |= scenarios::child_node(scenarios::child_node(&own, "flink"), key) != nullptr;
-    if (has_command && own.find("directory") == nullptr)
-      own.entries.push_back({"directory", own.line, own.column, {.kind = Node::Kind::kScalar, .text = "."}});
-    rebase(scenarios::child_node(&own, "directory"));
+      has_command |= scenarios::child_node(scenarios::child_node(&overriding, "flink"), key) != nullptr;
+    if (has_command && overriding.find("directory") == nullptr)
+      overriding.entries.push_back(
+          {"directory", overriding.line, overriding.column, {.kind = Node::Kind::kScalar, .text = "."}});
+    rebase(scenarios::child_node(&overriding, "directory"));
     for (const char* key : {"inputs", "outputs"})
-      if (Node* const topics = scenarios::child_node(&own, key))
+      if (Node* const topics = scenarios::child_node(&overriding, key))
         for (Node::Entry& topic : topics->entries) {
           Node* const schema = scenarios::child_node(&topic.value, "schema");
           rebase(schema);
           for (size_t i = 0; schema != nullptr && i < schema->items.size(); ++i) rebase(&schema->items[i]);
         }
-    if (Node* const services = scenarios::child_node(&own, "services"))
+    if (Node* const services = scenarios::child_node(&overriding, "services"))
       for (Node::Entry& service : services->entries) rebase(scenarios::child_node(&service.value, "schemas"));
-    if (Node* const inputs = scenarios::child_node(&own, "inputs"))
+    if (Node* const inputs = scenarios::child_node(&overriding, "inputs"))
       for (Node::Entry& input : inputs->entries) rebase(scenarios::child_node(&input.value, "file"));
   }
   void apply_overrides(Node& root, std::span<const std::string> overrides, scenarios::SectionReader& /*reader*/,
@@ -190,8 +191,9 @@ class ApplicationSystem final : public System, public scenarios::SyntaxExtension
     ApplicationSpec written = spec;
     for_each_schema(written, [&](const std::string& /*topic*/, std::string& path) { path = writer.path_to(path); });
     if (option.name == "workers" || option.name == "setup") {
-      if (const ProgramSpec& own = option.name == "setup" ? spec.setup : spec.workers; !own.command.empty())
-        writer.line(0, option.name + ": " + flow_map(*option.section, &own, &defaults.workers));
+      if (const ProgramSpec& program_spec = option.name == "setup" ? spec.setup : spec.workers;
+          !program_spec.command.empty())
+        writer.line(0, option.name + ": " + flow_map(*option.section, &program_spec, &defaults.workers));
     } else if (option.name == "flink") {
       if (spec.flink.given()) writer.line(0, "flink: " + flow_map(flink_job_options(), &spec.flink, &defaults.flink));
     } else if (option.name == "programs") {

@@ -15,7 +15,7 @@ class UndeliveredAccount {
   UndeliveredAccount(const Accounts& accounts, size_t input, const UsualStep& usual)
       : paths_(accounts.paths()), input_(input), usual_(usual), narrative_(paths_, name_) {}
 
-  Account tell() {
+  Account build() {
     const std::vector<Handling> handlings = paths_.handlings(input_);
     const Handling* writer = nullptr;
     for (const Handling& handling : handlings)
@@ -25,9 +25,9 @@ class UndeliveredAccount {
           write_ = write;
         }
     if (writer != nullptr) {
-      narrative_.tell_writes({write_});
-      narrative_.tell_acknowledgement(*writer);
-      narrative_.say(fmt::format("{} {}", name_, narrative_.delivered(*writer->delivery)));
+      narrative_.describe_writes({write_});
+      narrative_.describe_acknowledgement(*writer);
+      narrative_.add_text(fmt::format("{} {}", name_, narrative_.delivered(*writer->delivery)));
     }
     const std::string subject = writer != nullptr ? "it" : name_;
     if (const PathStep* const lost = usual_.inferred ? lost_delivery() : nullptr) {
@@ -35,20 +35,20 @@ class UndeliveredAccount {
       narrative_.decide(*lost);
       const ProcessEvent* const end = around_.end_of(lost->by);
       if (end != nullptr && lost->message != nullptr && end->at <= lost->message->at + lost->message->delay) {
-        narrative_.say(
+        narrative_.add_text(
             fmt::format("{} sent {} to {}, but {} before it arrived, and it was never delivered again",
                         around_.name(lost->server), subject, around_.name(lost->node), narrative_.node_did(*end)),
             false);
         return narrative_.finish("A consumer ended while an input was on its way to it", lost->node,
                                  Departure::kConsumerEnded);
       }
-      narrative_.say(fmt::format("{} sent {} to {} in a message that never arrived, and never delivered it again",
-                                 around_.name(lost->server), subject, around_.name(lost->node)),
-                     false);
+      narrative_.add_text(fmt::format("{} sent {} to {} in a message that never arrived, and never delivered it again",
+                                      around_.name(lost->server), subject, around_.name(lost->node)),
+                          false);
       return narrative_.finish("A delivery was lost, and never repeated", lost->node);
     }
     const std::string sequel = what_came_instead();
-    narrative_.say(
+    narrative_.add_text(
         fmt::format("{} never reached {}{}", subject, usual_.role == "worker" ? "a worker" : usual_.role, sequel));
     if (writer != nullptr && is_unconfirmed(*writer)) {
       narrative_.decide(*writer->acknowledgement());
@@ -63,7 +63,7 @@ class UndeliveredAccount {
   bool is_unconfirmed(const Handling& writer) const {
     const PathStep* const reply = writer.acknowledgement();
     return writer.delivery->of_call && reply != nullptr && write_->is_inferred() &&
-           (!trouble_of(*write_).empty() || write_->reply->at > reply->at);
+           (!problem_of(*write_).empty() || write_->reply->at > reply->at);
   }
 
   const PathStep* lost_delivery() const {
@@ -135,7 +135,7 @@ const UsualStep* missing_delivery(const Accounts& accounts, size_t input) {
 }
 
 Account account_of_undelivered(const Accounts& accounts, size_t input, const UsualStep& delivery) {
-  return UndeliveredAccount(accounts, input, delivery).tell();
+  return UndeliveredAccount(accounts, input, delivery).build();
 }
 
 }  // namespace wavetank::real

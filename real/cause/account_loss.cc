@@ -28,7 +28,7 @@ std::vector<Handling> handlings_of_lost(const DamageCase& damage) {
 
 /// Whether a write arrived, and got its reply if such writes usually do.
 bool is_complete_write(const PathStep& write, const UsualStep& usual) {
-  return write.may_have_effect() && (!write.is_inferred() || !usual.answered || trouble_of(write).empty());
+  return write.may_have_effect() && (!write.is_inferred() || !usual.answered || problem_of(write).empty());
 }
 
 struct LastHolder {
@@ -66,31 +66,31 @@ class LossAccount {
         missing_(holder.missing),
         narrative_(damage.paths(), input_name_) {}
 
-  Account tell() {
+  Account build() {
     std::vector<const PathStep*> writes = handling_.writes;
     std::erase_if(writes, [&](const PathStep* each) { return !is_worth_telling(*each); });
-    narrative_.tell_writes(writes);
-    narrative_.tell_acknowledgement(handling_);
-    if (is_unacknowledged()) narrative_.tell(delivery_.at, "never acknowledged it");
+    narrative_.describe_writes(writes);
+    narrative_.describe_acknowledgement(handling_);
+    if (is_unacknowledged()) narrative_.add_clause(delivery_.at, "never acknowledged it");
     if (delivery_.message == nullptr && handling_.acknowledgements.empty())
-      narrative_.tell(Time::never(), "did not answer with success");
-    narrative_.tell_pause(around_.pause_in(delivery_.node, work_));
-    const bool handed_over = tell_handover();
+      narrative_.add_clause(Time::never(), "did not answer with success");
+    narrative_.describe_pause(around_.pause_in(delivery_.node, work_));
+    const bool handed_over = describe_handover();
     const ProcessEvent* const end = handed_over ? nullptr : related_end();
-    narrative_.tell_end(end);
+    narrative_.describe_end(end);
     const auto times = std::ranges::count_if(
         handlings_, [&](const Handling& each) { return each.delivery->place == delivery_.place && is_peer(each); });
-    narrative_.say(fmt::format(
+    narrative_.add_text(fmt::format(
         "{} {}", input_name_, narrative_.delivered(delivery_, times > 1 ? fmt::format(" {} times, last", times) : "")));
     const auto failed = std::ranges::find_if(writes, [](const PathStep* each) { return has_failed_write(*each); });
     const PathStep* const failed_write = failed == writes.end() ? nullptr : *failed;
     mark_decisive(failed_write, end);
-    tell_outcome(failed_write != nullptr);
+    describe_outcome(failed_write != nullptr);
     return conclude(failed_write, end != nullptr && end->at <= work_.to, handed_over);
   }
 
  private:
-  static bool has_failed_write(const PathStep& write) { return !write.may_have_effect() || !trouble_of(write).empty(); }
+  static bool has_failed_write(const PathStep& write) { return !write.may_have_effect() || !problem_of(write).empty(); }
 
   bool is_peer(const Handling& other) const {
     return around_.role(other.process().node) == around_.role(delivery_.node);
@@ -131,7 +131,7 @@ class LossAccount {
   }
 
   /// Whether the next delivery from its partition went to another node while this process was still at work.
-  bool tell_handover() {
+  bool describe_handover() {
     if (delivery_.is_inferred() || acknowledgement_ == nullptr || delivery_.of_call || around_.runs_job()) return false;
     const std::span<const PathStep* const> deliveries = damage_.paths().deliveries_like(delivery_);
     const auto next =
@@ -140,7 +140,7 @@ class LossAccount {
     const ProcessEvent* const end = around_.end_of(delivery_.by);
     if ((end != nullptr && end->at <= (*next)->at) || (*next)->at > work_.to + kLatestRelatedEnd) return false;
     const std::string partition = partition_name(delivery_.partition);
-    narrative_.tell((*next)->at, fmt::format("released {} to {}", partition, around_.name((*next)->node)));
+    narrative_.add_clause((*next)->at, fmt::format("released {} to {}", partition, around_.name((*next)->node)));
     narrative_.note((*next)->at, (*next)->node, "takes over " + partition);
     return true;
   }
@@ -183,7 +183,7 @@ class LossAccount {
     return {};
   }
 
-  void tell_outcome(bool has_failed_write) {
+  void describe_outcome(bool has_failed_write) {
     const std::string& output = damage_.result.output;
     std::string context = around_.runs_job() ? job_sequel() : "";
     const Time until = std::min(work_.to - kSlackOfWork + 100_ms, around_.death_of(delivery_.by));
@@ -199,12 +199,12 @@ class LossAccount {
     std::string again = delivery_.of_call ? "" : ", and it was never delivered again";
     if (!again.empty() && &handling_ != &handlings_.back()) again += " to " + around_.role(delivery_.node);
     if (context.empty() && has_failed_write && !again.empty() && seen_ == Time::never() && other_output().empty())
-      narrative_.say(again.substr(std::string_view(", and ").size()));
+      narrative_.add_text(again.substr(std::string_view(", and ").size()));
     else if (context.empty())
-      narrative_.say(result + again);
+      narrative_.add_text(result + again);
     else
-      narrative_.say(fmt::format("{}; {}{}", context, result, again),
-                     context.starts_with("the ") || context.starts_with("a "));
+      narrative_.add_text(fmt::format("{}; {}{}", context, result, again),
+                          context.starts_with("the ") || context.starts_with("a "));
   }
 
   /// Whether the caller got its reply before a service that usually gets the input had sent anything after it.
@@ -214,7 +214,7 @@ class LossAccount {
     for (const PathStep* write : handling_.writes) {
       if (!write->is_inferred() || (missing_ != nullptr && write->place != missing_->place)) continue;
       uses_service = true;
-      if (trouble_of(*write).empty() && write->reply->at <= acknowledgement_->at) return false;
+      if (problem_of(*write).empty() && write->reply->at <= acknowledgement_->at) return false;
     }
     return uses_service;
   }
@@ -275,11 +275,11 @@ Account account_of_loss(const DamageCase& damage) {
   const LastHolder holder = holder_without_write(damage, handlings);
   if (holder.handling == nullptr || damage.accounts.seen_before_loss(damage.result) != Time::never())
     if (std::optional<Account> lost = account_of_service_loss(damage, handlings)) return std::move(*lost);
-  if (holder.handling != nullptr) return LossAccount(damage, handlings, holder).tell();
+  if (holder.handling != nullptr) return LossAccount(damage, handlings, holder).build();
   if (const UsualStep* const delivery = missing_delivery(damage.accounts, damage.input()))
     return account_of_undelivered(damage.accounts, damage.input(), *delivery);
   if (handlings.empty()) return {};
-  return LossAccount(damage, handlings, {&last_handling_of(damage, handlings)}).tell();
+  return LossAccount(damage, handlings, {&last_handling_of(damage, handlings)}).build();
 }
 
 }  // namespace wavetank::real

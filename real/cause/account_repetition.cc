@@ -79,11 +79,11 @@ class RepetitionAccount {
   RepetitionAccount(const DamageCase& damage, const Repetition& repetition)
       : damage_(damage), first_(repetition.first), second_(repetition.second) {}
 
-  Account tell() {
-    if (first_.handling == second_.handling) return tell_second_write();
+  Account build() {
+    if (first_.handling == second_.handling) return describe_second_write();
     const bool overlaps = first_.write != nullptr && second_.write != nullptr && first_.write->at > again_.at &&
                           first_.write->by != second_.write->by;
-    return overlaps ? tell_two_holders() : tell_second_delivery();
+    return overlaps ? describe_two_holders() : describe_second_delivery();
   }
 
  private:
@@ -110,26 +110,26 @@ class RepetitionAccount {
     return write.is_inferred() && down != around_.downtimes().end() ? "; " + narrative_.downtime(*down) : "";
   }
 
-  Account tell_second_write() {
+  Account describe_second_write() {
     const PathStep& write = *first_.write;
-    narrative_.tell_writes({&write});
-    narrative_.tell_pause(around_.pause_in(write.node, {write.at, second_.write->at}));
+    narrative_.describe_writes({&write});
+    narrative_.describe_pause(around_.pause_in(write.node, {write.at, second_.write->at}));
     const std::string handled = narrative_.delivered(*first_.handling->delivery);
-    narrative_.say(fmt::format("{} {}{}", name_, handled, outage_of_service(write)));
+    narrative_.add_text(fmt::format("{} {}{}", name_, handled, outage_of_service(write)));
     narrative_.show(*second_.write);
     narrative_.decide(*second_.write);
     const NodeId server = second_.write->server;
     const std::string sent = server == write.server ? "sent it there" : "sent it to " + around_.name(server);
-    narrative_.say(fmt::format(
+    narrative_.add_text(fmt::format(
         "{}, {} {} again {} later{}",
         may_be_sent_twice() ? "The scenario sends some inputs twice" : "Without another delivery",
         (may_be_sent_twice() ? "and " : "") + around_.name(second_.write->node),
         write.is_inferred() ? sent : "wrote the result", for_people(second_.write->at - write.at), consequence()));
-    const bool resent = write.is_inferred() && !trouble_of(write).empty() && is_copy();
+    const bool resent = write.is_inferred() && !problem_of(write).empty() && is_copy();
     return narrative_.finish("A write was repeated", write.node, resent ? Departure::kResent : Departure::kOther);
   }
 
-  Account tell_two_holders() {
+  Account describe_two_holders() {
     const PathStep& earlier = *first_.handling->delivery;
     const Time last = std::max(first_.write->at, second_.write->at);
     const Downtime* pause = around_.pause_in(earlier.node, {earlier.at, first_.write->at});
@@ -139,62 +139,63 @@ class RepetitionAccount {
     for (const PathStep* step : {&earlier, &again_, first_.write, second_.write}) narrative_.show(*step);
     const std::string& old_name = around_.name(earlier.node);
     const std::string& new_name = around_.name(again_.node);
-    narrative_.say(fmt::format("{} was delivered to {} and then to {}{}", name_, old_name, new_name,
-                               pause != nullptr ? "; " + narrative_.downtime(*pause) : ""));
+    narrative_.add_text(fmt::format("{} was delivered to {} and then to {}{}", name_, old_name, new_name,
+                                    pause != nullptr ? "; " + narrative_.downtime(*pause) : ""));
     const std::string wrote = first_.write->is_inferred() ? "sent it to " + around_.name(first_.write->server)
                                                           : "wrote its result to " + first_.write->place;
     const bool is_first_stale = pause == nullptr || pause->began->node == earlier.node;
     narrative_.decide(is_first_stale ? *first_.write : *second_.write);
-    narrative_.say(was_overtaken ? fmt::format("{} {} after {} had taken over, and so did {}{}", old_name, wrote,
-                                               new_name, new_name, consequence())
-                                 : fmt::format("Both held it at the same time, and each {}{}", wrote, consequence()),
-                   false);
+    narrative_.add_text(was_overtaken
+                            ? fmt::format("{} {} after {} had taken over, and so did {}{}", old_name, wrote, new_name,
+                                          new_name, consequence())
+                            : fmt::format("Both held it at the same time, and each {}{}", wrote, consequence()),
+                        false);
     return narrative_.finish("Two processes held the same input, and both wrote it",
                              is_first_stale ? earlier.node : again_.node, redelivery());
   }
 
-  void tell_first_handling() {
+  void describe_first_handling() {
     Handling until_again = *first_.handling;
     std::erase_if(until_again.acknowledgements, [&](const PathStep* each) { return each->at > again_.at; });
     const PathStep& delivery = *until_again.delivery;
-    if (first_.write != nullptr) narrative_.tell_writes({first_.write});
-    narrative_.tell_acknowledgement(until_again);
+    if (first_.write != nullptr) narrative_.describe_writes({first_.write});
+    narrative_.describe_acknowledgement(until_again);
     if (const PathStep* const sent = until_again.acknowledgement(); sent != nullptr && sent->in_transaction) {
       const Exchange* const reply = sent->transaction_end->reply;
       if (reply != nullptr && reply->at > again_.at)
-        narrative_.tell(again_.at, "had no reply to that commit by " + time_text(again_.at));
+        narrative_.add_clause(again_.at, "had no reply to that commit by " + time_text(again_.at));
     }
-    narrative_.tell_pause(around_.pause_in(delivery.node, {delivery.at, again_.at}));
+    narrative_.describe_pause(around_.pause_in(delivery.node, {delivery.at, again_.at}));
     if (const ProcessEvent* const end = around_.end_of(delivery.by); end != nullptr && end->at <= again_.at)
-      narrative_.tell_end(end);
+      narrative_.describe_end(end);
     const auto acknowledges = [&](const PathStep* each) {
       return each->kind == InputStep::Kind::kAcknowledge && each->place == delivery.place && each->at <= again_.at &&
              around_.role(each->node) == around_.role(delivery.node);
     };
     if (!around_.runs_job() && !delivery.is_inferred() && !delivery.of_call &&
         std::ranges::none_of(damage_.paths().of(damage_.input()), acknowledges))
-      narrative_.tell(again_.at, "had not acknowledged it by " + time_text(again_.at));
-    narrative_.say(fmt::format("{} {}", name_, narrative_.delivered(delivery)));
+      narrative_.add_clause(again_.at, "had not acknowledged it by " + time_text(again_.at));
+    narrative_.add_text(fmt::format("{} {}", name_, narrative_.delivered(delivery)));
   }
 
-  Account tell_second_delivery() {
+  Account describe_second_delivery() {
     const PathStep& earlier = *first_.handling->delivery;
-    tell_first_handling();
+    describe_first_handling();
     const JobStep* const restart = around_.last_job_step(JobStep::Kind::kRestart, {earlier.at, again_.at});
     std::string before = restart != nullptr ? narrative_.job_did(*restart) : "";
     if (before.empty() && again_.is_inferred()) before = narrative_.hindrance(earlier.by, {earlier.at, again_.at});
     if (second_.write != nullptr && first_.write != nullptr && !second_.write->is_inferred() &&
         second_.write->place == first_.write->place && second_.write->may_have_effect()) {
       narrative_.show(*second_.write);
-      narrative_.tell(second_.write->at, "wrote it again");
+      narrative_.add_clause(second_.write->at, "wrote it again");
     } else if (second_.write != nullptr) {
-      narrative_.tell_writes({second_.write});
+      narrative_.describe_writes({second_.write});
     }
     narrative_.decide(second_.write != nullptr ? *second_.write : again_);
     if (second_.write == nullptr) show_calls();
-    narrative_.say(fmt::format("{}it {}{}", before.empty() ? "" : before + ", and ",
-                               narrative_.delivered(again_, " again at " + time_text(again_.at)), consequence()),
-                   before.empty() || before.starts_with("the ") || before.starts_with("a "));
+    narrative_.add_text(fmt::format("{}it {}{}", before.empty() ? "" : before + ", and ",
+                                    narrative_.delivered(again_, " again at " + time_text(again_.at)), consequence()),
+                        before.empty() || before.starts_with("the ") || before.starts_with("a "));
     return narrative_.finish(is_copy() ? "An input was delivered again, and its result was written again"
                                        : "An input was delivered again, and its result is wrong",
                              earlier.node, redelivery());
@@ -236,7 +237,7 @@ HandledWrite first_write_of(const std::vector<Handling>& handlings, const Traced
 /// The first by the same process and to the same partition since `from`; null if there is none.
 const PathStep* failed_write_before(const Paths& paths, const PathStep& write, Time from) {
   for (const PathStep* each : paths.writes_of(write.by))
-    if (each->at >= from && each->at < write.at && each->partition == write.partition && !trouble_of(*each).empty())
+    if (each->at >= from && each->at < write.at && each->partition == write.partition && !problem_of(*each).empty())
       return each;
   return nullptr;
 }
@@ -248,7 +249,7 @@ std::optional<Account> account_of_repetition(const DamageCase& damage) {
   std::optional<Repetition> repetition = repeated_write(damage, handlings);
   if (!repetition) repetition = repeated_delivery(damage, handlings);
   if (!repetition) return std::nullopt;
-  return RepetitionAccount(damage, *repetition).tell();
+  return RepetitionAccount(damage, *repetition).build();
 }
 
 Account account_of_reordering(const Accounts& accounts, const ResultPair& pair) {
@@ -263,24 +264,24 @@ Account account_of_reordering(const Accounts& accounts, const ResultPair& pair) 
   const std::string partition = partition_name(pair.second.output);
   Narrative narrative(paths, name);
   const PathStep& delivery = *late.handling->delivery;
-  narrative.tell_pause(paths.around().pause_in(delivery.node, {delivery.at, late.write->at}));
+  narrative.describe_pause(paths.around().pause_in(delivery.node, {delivery.at, late.write->at}));
   narrative.show(*late.write);
   narrative.show(*early.write);
   narrative.decide(*early.write);
   const Time stored = late.write->at + late.write->message->delay;
   const std::string writer = paths.around().name(early.write->node);
-  narrative.tell(stored,
-                 late.write == early.write
-                     ? fmt::format("put its result behind that of the later {} in one write", other)
-                     : fmt::format("got its result into {} only at {}, behind the one that {} wrote for the later {}",
-                                   partition, time_text(stored), writer, other));
+  narrative.add_clause(
+      stored, late.write == early.write
+                  ? fmt::format("put its result behind that of the later {} in one write", other)
+                  : fmt::format("got its result into {} only at {}, behind the one that {} wrote for the later {}",
+                                partition, time_text(stored), writer, other));
   const PathStep& first_delivery = *late_handlings.front().delivery;
   const bool again = &first_delivery != &delivery && first_delivery.place == delivery.place;
-  narrative.say(fmt::format("{} {}", name, narrative.delivered(delivery, again ? " again" : "")));
+  narrative.add_text(fmt::format("{} {}", name, narrative.delivered(delivery, again ? " again" : "")));
   if (const PathStep* const failed = failed_write_before(paths, *late.write, first_delivery.at)) {
     narrative.show(*failed);
-    narrative.say(fmt::format("Before that, a write of {} to that partition {}", paths.around().name(failed->node),
-                              trouble_of(*failed)));
+    narrative.add_text(fmt::format("Before that, a write of {} to that partition {}", paths.around().name(failed->node),
+                                   problem_of(*failed)));
   }
   return narrative.finish("The result of a later input was written first", late.write->node);
 }

@@ -30,7 +30,7 @@ class ServiceLoss {
       }
   }
 
-  std::optional<Account> tell() {
+  std::optional<Account> build() {
     if (handling_ == nullptr || is_ambiguous_ || !may_be_in_service()) return std::nullopt;
     const bool was_seen = seen_ != Time::never();
     if (!was_seen && !is_answered_as_usual()) return std::nullopt;
@@ -39,10 +39,10 @@ class ServiceLoss {
     const faults::LedgerEntry* const isolation = failure_ == nullptr && was_seen ? isolation_of_member() : nullptr;
     if (failure_ == nullptr && isolation == nullptr) return std::nullopt;
     if (!was_seen && !was_complete_before(failure_->at)) return std::nullopt;
-    if (write_ != nullptr) narrative_.tell_writes({write_});
-    if (write_ != nullptr && write_->answered != Time::never()) narrative_.tell(write_->answered, "got a reply");
-    narrative_.tell_acknowledgement(*handling_);
-    narrative_.say(fmt::format("{} {}", name_, narrative_.delivered(*handling_->delivery)));
+    if (write_ != nullptr) narrative_.describe_writes({write_});
+    if (write_ != nullptr && write_->answered != Time::never()) narrative_.add_clause(write_->answered, "got a reply");
+    narrative_.describe_acknowledgement(*handling_);
+    narrative_.add_text(fmt::format("{} {}", name_, narrative_.delivered(*handling_->delivery)));
     if (failure_ != nullptr) return conclude(failure_->node, failure_->at, narrative_.node_did(*failure_));
     narrative_.note(isolation->start, write_->server, "is hit by the fault " + isolation->id);
     return conclude(write_->server, isolation->start,
@@ -128,7 +128,7 @@ class ServiceLoss {
     return std::ranges::any_of(around_.requests_of(write.by, {write.at, until}), [&](const Exchange* each) {
       const Exchange* const reply = around_.reply_to(*each);
       return each->connection == write.message->connection && each->inputs.empty() &&
-             trouble_of(*each, reply).empty() && reply->at <= until;
+             problem_of(*each, reply).empty() && reply->at <= until;
     });
   }
 
@@ -176,12 +176,13 @@ class ServiceLoss {
     const std::string& output = damage_.result.output;
     const std::string& service = around_.role(node);
     narrative_.decide(at);
-    narrative_.say(fmt::format("{}, and {}", failure,
-                               seen_ != Time::never() ? fmt::format("the result, which had been in {} at {}, is gone",
-                                                                    output, time_text(seen_))
-                               : queue_ != nullptr    ? "never delivered it"
-                                                      : fmt::format("the result is not in {}", output)),
-                   false);
+    narrative_.add_text(
+        fmt::format("{}, and {}", failure,
+                    seen_ != Time::never()
+                        ? fmt::format("the result, which had been in {} at {}, is gone", output, time_text(seen_))
+                    : queue_ != nullptr ? "never delivered it"
+                                        : fmt::format("the result is not in {}", output)),
+        false);
     const NodeId writer = handling_->process().node;
     if (!is_proven(node))
       return narrative_.finish(
@@ -211,7 +212,7 @@ class ServiceLoss {
 }  // namespace
 
 std::optional<Account> account_of_service_loss(const DamageCase& damage, const std::vector<Handling>& handlings) {
-  return ServiceLoss(damage, handlings).tell();
+  return ServiceLoss(damage, handlings).build();
 }
 
 }  // namespace wavetank::real

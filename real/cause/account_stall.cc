@@ -18,9 +18,9 @@ class StallAccount {
   StallAccount(const Accounts& accounts, const Obstacle& obstacle)
       : accounts_(accounts), node_(obstacle.node < record_.header.nodes.size() ? obstacle.node : kNoNode) {}
 
-  Account tell() {
-    const bool waits = tell_waiting_input();
-    const char* const title = around_.runs_job() ? tell_job() : node_ != kNoNode ? tell_process() : nullptr;
+  Account build() {
+    const bool waits = describe_waiting_input();
+    const char* const title = around_.runs_job() ? describe_job() : node_ != kNoNode ? describe_process() : nullptr;
     if (title == nullptr && !waits) return {};
     return narrative_.finish(title != nullptr ? title : "An input is still waiting", node_);
   }
@@ -40,7 +40,7 @@ class StallAccount {
   }
 
   /// A request that has failed does not wait.
-  bool tell_waiting_input() {
+  bool describe_waiting_input() {
     for (size_t input = 0; input < record_.input.size(); ++input) {
       const InputEntry& entry = record_.input[input];
       const UsualStep* const lacking = first_step_lacking(input);
@@ -52,20 +52,20 @@ class StallAccount {
         return each.delivery->place == lacking->place && around_.role(each.process().node) == lacking->role;
       });
       if (last == handlings.rend()) {
-        narrative_.say(fmt::format("{}, sent at {}, was never delivered to {}", name, time_text(entry.sent),
-                                   lacking->role == "worker" ? "a worker" : lacking->role));
+        narrative_.add_text(fmt::format("{}, sent at {}, was never delivered to {}", name, time_text(entry.sent),
+                                        lacking->role == "worker" ? "a worker" : lacking->role));
         return true;
       }
       if (node_ == kNoNode) node_ = last->process().node;
       narrative_.show(*last->delivery);
-      narrative_.say(fmt::format("{} went to {} at {}, and is still unacknowledged", name,
-                                 around_.name(last->process().node), time_text(last->delivery->at)));
+      narrative_.add_text(fmt::format("{} went to {} at {}, and is still unacknowledged", name,
+                                      around_.name(last->process().node), time_text(last->delivery->at)));
       return true;
     }
     return false;
   }
 
-  const char* tell_job() {
+  const char* describe_job() {
     const JobStep* const failure = around_.last_job_step(JobStep::Kind::kFailure, {});
     const JobStep* const restart = around_.last_job_step(JobStep::Kind::kRestart, {});
     const JobStep* const checkpoint = around_.last_job_step(JobStep::Kind::kCheckpoint, {});
@@ -76,7 +76,8 @@ class StallAccount {
     std::string text = narrative_.job_did(*last);
     if (last == restart && failure != nullptr) text = narrative_.job_did(*failure) + ", and " + text;
     narrative_.decide(last->at);
-    narrative_.say(fmt::format("{}, and completed no checkpoint in the remaining {}", text, remaining_since(last->at)));
+    narrative_.add_text(
+        fmt::format("{}, and completed no checkpoint in the remaining {}", text, remaining_since(last->at)));
     return last == checkpoint ? "The job stopped completing checkpoints" : "The job did not recover";
   }
 
@@ -87,16 +88,16 @@ class StallAccount {
     return request.api == kServiceApi ? "message to " + around_.name(request.server) : request.api;
   }
 
-  const char* tell_process() {
-    if (tell_exits()) return "A process keeps exiting";
+  const char* describe_process() {
+    if (describe_exits()) return "A process keeps exiting";
     const Incarnation process = around_.process_at(node_, Time::never());
     if (const ProcessEvent* const end = around_.end_of(process)) {
-      narrative_.say(narrative_.node_did(*end) + ", and was not started again", false);
+      narrative_.add_text(narrative_.node_did(*end) + ", and was not started again", false);
       narrative_.decide(end->at);
       return "A process ended, and nothing took its place";
     }
     const std::span<const Exchange* const> requests = around_.requests_of(process);
-    if (requests.empty()) return tell_silent_start(process);
+    if (requests.empty()) return describe_silent_start(process);
     // What it sends in the second half of the wait, it keeps sending.
     const Time healed = std::min(record_.ending.healed, record_.ending.ended);
     const Time lately = healed + (record_.ending.ended - healed) / 2;
@@ -115,13 +116,13 @@ class StallAccount {
     }
     narrative_.note(record_.ending.ended, node_, still.empty() ? "is silent" : "has sent no other kind of request");
     narrative_.decide(record_.ending.ended);
-    if (tell_lost_server(process)) return "A process did not return to its server after an outage";
+    if (describe_lost_server(process)) return "A process did not return to its server after an outage";
     if (stopped == nullptr ||
-        (still.size() > kMostNamedRequests && trouble_of(*stopped, around_.reply_to(*stopped)).empty())) {
-      narrative_.say(fmt::format("{} kept sending requests until the end", around_.name(node_)), false);
+        (still.size() > kMostNamedRequests && problem_of(*stopped, around_.reply_to(*stopped)).empty())) {
+      narrative_.add_text(fmt::format("{} kept sending requests until the end", around_.name(node_)), false);
       return "A process keeps running without catching up";
     }
-    return tell_last_request(*stopped, *latest, still, record_.ending.ended - lately);
+    return describe_last_request(*stopped, *latest, still, record_.ending.ended - lately);
   }
 
   /// A request that failed and was never repeated says more than a later one. One that only got no reply says less,
@@ -132,9 +133,9 @@ class StallAccount {
     return {failed && request.at >= record_.first_fault() - 1_s, request.at};
   }
 
-  const char* tell_last_request(const Exchange& request, const Exchange& latest, const std::vector<std::string>& still,
-                                Duration lately) {
-    const std::string trouble = trouble_of(request, around_.reply_to(request));
+  const char* describe_last_request(const Exchange& request, const Exchange& latest,
+                                    const std::vector<std::string>& still, Duration lately) {
+    const std::string problem = problem_of(request, around_.reply_to(request));
     narrative_.show(request, request.api == kServiceApi ? "message" : request.api);
     std::string sequel;
     for (const Downtime& down : around_.downtimes())
@@ -148,14 +149,14 @@ class StallAccount {
         : still.size() > kMostNamedRequests
             ? "it never sent another"
             : fmt::format("in the last {} it sent only {}", for_people(lately), joined_clauses(still));
-    narrative_.say(fmt::format("The last {} of {}, at {}, {}{}, and {}", kind_of(request), around_.name(node_),
-                               time_text(request.at), trouble.empty() ? "was answered" : trouble, sequel, since));
+    narrative_.add_text(fmt::format("The last {} of {}, at {}, {}{}, and {}", kind_of(request), around_.name(node_),
+                                    time_text(request.at), problem.empty() ? "was answered" : problem, sequel, since));
     if (rank_of(request).first) return "A request failed, and its process never repeated it";
     return still.empty() ? "A process fell silent" : "A process is alive, but sends only some of its earlier requests";
   }
 
   /// A server that the process used until it went down, and not since it came back.
-  bool tell_lost_server(Incarnation process) {
+  bool describe_lost_server(Incarnation process) {
     constexpr Duration kLongestIdleTime = 5_s;
     for (const Downtime& down : around_.downtimes()) {
       const NodeId server = down.began->node;
@@ -168,32 +169,32 @@ class StallAccount {
                                calls_it) ||
           std::ranges::any_of(around_.requests_of(process, {down.until()}), calls_its_role))
         continue;
-      narrative_.say(fmt::format("{}, and {} sent it nothing in the {} after its return", narrative_.downtime(down),
-                                 around_.name(node_), remaining_since(down.until())),
-                     false);
+      narrative_.add_text(fmt::format("{}, and {} sent it nothing in the {} after its return",
+                                      narrative_.downtime(down), around_.name(node_), remaining_since(down.until())),
+                          false);
       return true;
     }
     return false;
   }
 
-  const char* tell_silent_start(Incarnation process) {
+  const char* describe_silent_start(Incarnation process) {
     const ProcessEvent* const end = process.number > 0 ? around_.end_of({node_, process.number - 1}) : nullptr;
     if (end == nullptr) return nullptr;
-    narrative_.say(narrative_.node_did(*end) + ", and its new process has sent no request", false);
+    narrative_.add_text(narrative_.node_did(*end) + ", and its new process has sent no request", false);
     narrative_.note(record_.ending.ended, node_, "is silent");
     narrative_.decide(record_.ending.ended);
     return "A restarted process never began to work";
   }
 
-  bool tell_exits() {
+  bool describe_exits() {
     std::vector<const ProcessEvent*> exits;
     for (const ProcessEvent& event : record_.events)
       if (event.node == node_ && event.kind == ProcessEvent::Kind::kExited && event.at >= record_.ending.healed)
         exits.push_back(&event);
     if (exits.size() < 2) return false;
-    narrative_.say(fmt::format("{}, as the last of {} exits since the faults ended", narrative_.node_did(*exits.back()),
-                               exits.size()),
-                   false);
+    narrative_.add_text(fmt::format("{}, as the last of {} exits since the faults ended",
+                                    narrative_.node_did(*exits.back()), exits.size()),
+                        false);
     narrative_.decide(exits.back()->at);
     return true;
   }
@@ -209,7 +210,7 @@ class StallAccount {
 }  // namespace
 
 Account account_of_stall(const Accounts& accounts, const Obstacle& obstacle) {
-  return StallAccount(accounts, obstacle).tell();
+  return StallAccount(accounts, obstacle).build();
 }
 
 }  // namespace wavetank::real

@@ -44,15 +44,15 @@ class ValueAccount {
     std::ranges::stable_sort(deliveries_, {}, [](const Delivery& each) { return each.first->at; });
   }
 
-  Account tell() {
-    if (result_.kind == DamagedResult::Kind::kLost && !damage_.carriers.empty()) return tell_lost_write();
-    if (result_.kind == DamagedResult::Kind::kDuplicated && damage_.carriers.size() > 1) return tell_copies();
-    if (std::optional<Account> skipped = tell_undelivered()) return std::move(*skipped);
+  Account build() {
+    if (result_.kind == DamagedResult::Kind::kLost && !damage_.carriers.empty()) return describe_lost_write();
+    if (result_.kind == DamagedResult::Kind::kDuplicated && damage_.carriers.size() > 1) return describe_copies();
+    if (std::optional<Account> skipped = describe_undelivered()) return std::move(*skipped);
     if (deliveries_.empty()) return {};
     if (const JobStep* const restart = around_.last_job_step(JobStep::Kind::kRestart, {Time{}, written_}))
-      return tell_restart(*restart);
-    if (const std::optional<ChangeOfHands> change = last_change_of_hands()) return tell_change(*change);
-    return tell_same_hands();
+      return describe_restart(*restart);
+    if (const std::optional<ChangeOfHands> change = last_change_of_hands()) return describe_change(*change);
+    return describe_same_hands();
   }
 
  private:
@@ -90,37 +90,39 @@ class ValueAccount {
     return fmt::format("{} wrote the result that is {}", around_.name(write.node), damage_text());
   }
 
-  Account tell_lost_write() {
+  Account describe_lost_write() {
     const PathStep& write = *damage_.carriers.back();
-    std::vector<const PathStep*> own = damage_.carriers;
-    std::erase_if(own, [&](const PathStep* each) { return each->by != write.by; });
-    narrative_.tell_writes(own);
-    narrative_.tell_end(around_.end_of(write.by));
+    std::vector<const PathStep*> same_writer = damage_.carriers;
+    std::erase_if(same_writer, [&](const PathStep* each) { return each->by != write.by; });
+    narrative_.describe_writes(same_writer);
+    narrative_.describe_end(around_.end_of(write.by));
     narrative_.decide(write);
-    narrative_.say(fmt::format("For `{}`, {} {}", result_.text, around_.name(write.node), narrative_.take_clauses()));
-    narrative_.say(fmt::format("That result is not in {}", result_.output));
+    narrative_.add_text(
+        fmt::format("For `{}`, {} {}", result_.text, around_.name(write.node), narrative_.take_clauses()));
+    narrative_.add_text(fmt::format("That result is not in {}", result_.output));
     return narrative_.finish(title("although it was sent"), write.node);
   }
 
-  Account tell_copies() {
+  Account describe_copies() {
     const PathStep& first = *damage_.carriers.front();
     const PathStep& second = *damage_.carriers.back();
-    narrative_.tell_writes({&first});
+    narrative_.describe_writes({&first});
     if (const ProcessEvent* const end = around_.end_of(first.by); end != nullptr && end->at <= second.at)
-      narrative_.tell_end(end);
-    narrative_.say(fmt::format("For `{}`, {} {}", result_.text, around_.name(first.node), narrative_.take_clauses()));
+      narrative_.describe_end(end);
+    narrative_.add_text(
+        fmt::format("For `{}`, {} {}", result_.text, around_.name(first.node), narrative_.take_clauses()));
     const JobStep* const restart = around_.last_job_step(JobStep::Kind::kRestart, {first.at, second.at});
     const size_t again = count_inputs([&](const Delivery& each) { return each.first->at <= first.at; },
                                       [&](const Delivery& each) { return each.first->at > first.at; });
     narrative_.show(second);
     narrative_.decide(second);
-    narrative_.say(fmt::format("{}{} of {} came again, and {} wrote the result again",
-                               restart != nullptr ? narrative_.job_did(*restart) + ", " : "", share_text(again),
-                               inputs_name(), around_.name(second.node)));
+    narrative_.add_text(fmt::format("{}{} of {} came again, and {} wrote the result again",
+                                    restart != nullptr ? narrative_.job_did(*restart) + ", " : "", share_text(again),
+                                    inputs_name(), around_.name(second.node)));
     return narrative_.finish("A result was written again", first.node);
   }
 
-  std::optional<Account> tell_undelivered() {
+  std::optional<Account> describe_undelivered() {
     if (result_.kind == DamagedResult::Kind::kDuplicated) return std::nullopt;
     std::vector<size_t> undelivered;
     for (const size_t input : inputs_)
@@ -150,7 +152,7 @@ class ValueAccount {
     return count;
   }
 
-  Account tell_restart(const JobStep& restart) {
+  Account describe_restart(const JobStep& restart) {
     const auto before = [&](const Delivery& each) { return each.first->at < restart.at; };
     const size_t read = count_inputs(before, before);
     const size_t again = count_inputs(before, [&](const Delivery& each) { return !before(each); });
@@ -166,17 +168,17 @@ class ValueAccount {
     events.push_back(narrative_.job_did(restart));
     if (const JobStep* const late = around_.first_job_step(JobStep::Kind::kLateRecords, {restart.at}))
       events.push_back(narrative_.job_did(*late));
-    narrative_.say(joined_clauses(events), events.front().starts_with("the "));
+    narrative_.add_text(joined_clauses(events), events.front().starts_with("the "));
     narrative_.decide(restart.at);
     show_delivery(deliveries_.back());
     if (inputs_.size() == 1)
-      narrative_.say(fmt::format("{} was read {} that, and {}", place_text(paths_.record().input[inputs_.front()]),
-                                 read == 0 ? "only after" : "before", outcome()));
+      narrative_.add_text(fmt::format("{} was read {} that, and {}", place_text(paths_.record().input[inputs_.front()]),
+                                      read == 0 ? "only after" : "before", outcome()));
     else if (read == 0)
-      narrative_.say(fmt::format("None of {} had been read before; {}", inputs_name(), outcome()));
+      narrative_.add_text(fmt::format("None of {} had been read before; {}", inputs_name(), outcome()));
     else
-      narrative_.say(fmt::format("Of {}, {} had been read before, and {} of those came again{}; {}", inputs_name(),
-                                 read, share_text(again), until_result(), outcome()));
+      narrative_.add_text(fmt::format("Of {}, {} had been read before, and {} of those came again{}; {}", inputs_name(),
+                                      read, share_text(again), until_result(), outcome()));
     return narrative_.finish(title("after a restart of the job"), kNoNode);
   }
 
@@ -200,10 +202,11 @@ class ValueAccount {
   std::optional<ChangeOfHands> last_change_of_hands() const {
     std::map<std::pair<Incarnation, TopicPartition>, const PathStep*> last;
     for (const auto& [delivery, input] : deliveries_) last[{delivery->by, delivery->partition}] = delivery;
-    if (const PathStep& own = *deliveries_.back().first; inputs_.size() == 1) {
-      const std::span<const PathStep* const> all = paths_.deliveries_like(own);
-      const auto other = std::find_if(all.rbegin(), all.rend(),
-                                      [&](const PathStep* each) { return each->at < own.at && each->by != own.by; });
+    if (const PathStep& last_delivery = *deliveries_.back().first; inputs_.size() == 1) {
+      const std::span<const PathStep* const> all = paths_.deliveries_like(last_delivery);
+      const auto other = std::find_if(all.rbegin(), all.rend(), [&](const PathStep* each) {
+        return each->at < last_delivery.at && each->by != last_delivery.by;
+      });
       if (other != all.rend()) last[{(*other)->by, (*other)->partition}] = *other;
     }
     std::optional<ChangeOfHands> latest;
@@ -214,24 +217,24 @@ class ValueAccount {
     return latest;
   }
 
-  void tell_release(const ChangeOfHands& change) {
-    narrative_.tell_end(change.end);
+  void describe_release(const ChangeOfHands& change) {
+    narrative_.describe_end(change.end);
     narrative_.decide(change.at);
     if (change.end != nullptr) return;
     const std::string partition = partition_name(change.last->partition);
-    narrative_.tell_pause(around_.pause_in(change.last->node, {change.last->at, change.at}));
-    narrative_.tell(change.at, fmt::format("released {} to {} at {}", partition, around_.name(change.next->node),
-                                           time_text(change.at)));
+    narrative_.describe_pause(around_.pause_in(change.last->node, {change.last->at, change.at}));
+    narrative_.add_clause(change.at, fmt::format("released {} to {} at {}", partition, around_.name(change.next->node),
+                                                 time_text(change.at)));
     narrative_.note(change.at, change.next->node, "takes over " + partition);
   }
 
-  Account tell_change(const ChangeOfHands& change) {
+  Account describe_change(const ChangeOfHands& change) {
     const Incarnation holder = change.last->by;
     const auto is_held = [&](const Delivery& each) {
       return each.first->by == holder && each.first->at <= change.last->at;
     };
     const size_t held = count_inputs(is_held, is_held);
-    if (held == 0) return tell_new_holder(change);
+    if (held == 0) return describe_new_holder(change);
     show_delivery(*std::find_if(deliveries_.rbegin(), deliveries_.rend(), is_held));
     const PathStep* acknowledgement = nullptr;
     const size_t acknowledged = count_inputs(is_held, [&](const Delivery& each) {
@@ -245,41 +248,41 @@ class ValueAccount {
     });
     if (acknowledgement != nullptr) {
       narrative_.show(*acknowledgement);
-      narrative_.tell(change.last->at, held == 1
-                                           ? "acknowledged it"
-                                           : fmt::format("acknowledged {} of them", share_text(acknowledged, held)));
+      narrative_.add_clause(
+          change.last->at,
+          held == 1 ? "acknowledged it" : fmt::format("acknowledged {} of them", share_text(acknowledged, held)));
     }
-    tell_release(change);
-    narrative_.say(fmt::format("Of {}, {} went to {}, which {}", inputs_name(), held, around_.name(holder.node),
-                               narrative_.take_clauses()));
+    describe_release(change);
+    narrative_.add_text(fmt::format("Of {}, {} went to {}, which {}", inputs_name(), held, around_.name(holder.node),
+                                    narrative_.take_clauses()));
     const size_t again = count_inputs(is_held, [&](const Delivery& each) { return each.first->at > change.last->at; });
     const std::string share =
         held == 1 ? "It was"
                   : fmt::format("{} of the {} {}", share_text(again, held), held, again > 1 ? "were" : "was");
-    narrative_.say(fmt::format("{}{} delivered again{}, and {}", share, held == 1 && again == 0 ? " not" : "",
-                               until_result(), outcome()));
+    narrative_.add_text(fmt::format("{}{} delivered again{}, and {}", share, held == 1 && again == 0 ? " not" : "",
+                                    until_result(), outcome()));
     if (again == 0) return narrative_.finish(title("after its inputs changed hands without a replay"), holder.node);
     return narrative_.finish(title(again < held ? "after its inputs changed hands with only a partial replay"
                                                 : "after its inputs were delivered again"),
                              holder.node);
   }
 
-  Account tell_new_holder(const ChangeOfHands& change) {
+  Account describe_new_holder(const ChangeOfHands& change) {
     const PathStep& delivery = *deliveries_.back().first;
     const std::span<const PathStep* const> all = paths_.deliveries_like(delivery);
     const bool returns = std::ranges::any_of(
         all, [&](const PathStep* each) { return each->by == delivery.by && each->at < change.last->at; });
-    tell_release(change);
-    narrative_.say(
+    describe_release(change);
+    narrative_.add_text(
         fmt::format("Earlier inputs went to {}, which {}", around_.name(change.last->node), narrative_.take_clauses()));
     show_delivery(deliveries_.back());
-    narrative_.say(fmt::format("{} then went to {}{}, and {}", place_text(paths_.record().input[inputs_.front()]),
-                               around_.name(delivery.node),
-                               returns ? ", whose process had had those inputs once before" : "", outcome()));
+    narrative_.add_text(fmt::format("{} then went to {}{}, and {}", place_text(paths_.record().input[inputs_.front()]),
+                                    around_.name(delivery.node),
+                                    returns ? ", whose process had had those inputs once before" : "", outcome()));
     return narrative_.finish(title("after its input changed hands"), delivery.node);
   }
 
-  Account tell_same_hands() {
+  Account describe_same_hands() {
     std::map<std::pair<size_t, std::string_view>, size_t> counts;  // by input and role
     const Delivery* repeated = nullptr;
     size_t again = 0;
@@ -296,17 +299,17 @@ class ValueAccount {
     const bool sent_twice =
         std::ranges::count(paths_.record().faults.ledger, "duplicate", &faults::LedgerEntry::kind) != 0;
     if (repeated != nullptr)
-      narrative_.say(fmt::format("Of {}, {} came more than once, the last to {}", inputs_name(), again, name));
+      narrative_.add_text(fmt::format("Of {}, {} came more than once, the last to {}", inputs_name(), again, name));
     else
-      narrative_.say(fmt::format("The input of {} went to {}, and {}", result_name(), name,
-                                 sent_twice ? "the scenario sends some inputs twice"
-                                            : "the record shows no repeated delivery" + until_result()));
+      narrative_.add_text(fmt::format("The input of {} went to {}, and {}", result_name(), name,
+                                      sent_twice ? "the scenario sends some inputs twice"
+                                                 : "the record shows no repeated delivery" + until_result()));
     const JobStep* const late = around_.first_job_step(JobStep::Kind::kLateRecords, {});
     const std::string context = late != nullptr
                                     ? narrative_.job_did(*late)
                                     : narrative_.hindrance(delivery.by, {deliveries_.front().first->at, written_});
-    narrative_.say(context.empty() ? outcome() : fmt::format("Meanwhile {}; {}", context, outcome()),
-                   damage_.carriers.empty());
+    narrative_.add_text(context.empty() ? outcome() : fmt::format("Meanwhile {}; {}", context, outcome()),
+                        damage_.carriers.empty());
     return narrative_.finish(title(repeated != nullptr ? "after some of its inputs were delivered again"
                                    : sent_twice        ? "after some inputs were sent twice"
                                                        : "although its input was delivered as usual"),
@@ -325,6 +328,6 @@ class ValueAccount {
 
 }  // namespace
 
-Account account_of_value(const DamageCase& damage) { return ValueAccount(damage).tell(); }
+Account account_of_value(const DamageCase& damage) { return ValueAccount(damage).build(); }
 
 }  // namespace wavetank::real

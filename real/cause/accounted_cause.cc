@@ -71,8 +71,8 @@ bool has_new_term(std::string_view sentence, const std::string& account) {
 /// adds only its sentences from the first to the last that has a term which the account lacks.
 std::string further_facts(const scenarios::FailureCause& known, const Account& account) {
   const bool has_same_events = std::ranges::any_of(known.steps, [&](const scenarios::DiagramStep& step) {
-    return step.decisive && std::ranges::any_of(account.steps, [&](const scenarios::DiagramStep& own) {
-             return own.at <= step.at + 1_ms && step.at <= own.at + 1_ms;
+    return step.decisive && std::ranges::any_of(account.steps, [&](const scenarios::DiagramStep& account_step) {
+             return account_step.at <= step.at + 1_ms && step.at <= account_step.at + 1_ms;
            });
   });
   std::vector<std::string_view> sentences = sentences_in(known.story);

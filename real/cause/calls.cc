@@ -8,20 +8,20 @@
 
 namespace wavetank::real {
 
-bool Call::arrived() const {
+bool ClientCall::arrived() const {
   return request->treatment != Treatment::kDropped && request->treatment != Treatment::kRejected;
 }
 
-bool Call::accepted() const {
+bool ClientCall::accepted() const {
   return arrived() && (reply == nullptr || reply->any_error() == 0 || reply->treatment == Treatment::kRejected);
 }
 
-bool Call::accepted(const TopicPartition& partition) const {
+bool ClientCall::accepted(const TopicPartition& partition) const {
   const PartitionEntry* const answer = entry_for(reply, partition);
   return accepted() || (arrived() && answer != nullptr && answer->error == 0 && reply->error == 0);
 }
 
-bool Call::acknowledged() const {
+bool ClientCall::acknowledged() const {
   return reply != nullptr && reply->any_error() == 0 && reply->treatment != Treatment::kDropped;
 }
 
@@ -41,7 +41,7 @@ bool Batch::holds(const StoredRecord& record) const {
   return false;
 }
 
-bool same_producer(const Call& one, const Call& other) {
+bool same_producer(const ClientCall& one, const ClientCall& other) {
   return one.by == other.by && one.request->transaction == other.request->transaction &&
          one.request->producer_id == other.request->producer_id &&
          one.request->producer_epoch == other.request->producer_epoch;
@@ -66,8 +66,9 @@ Calls::Calls(const Record& record) : record_(record) {
       if (const auto asked = waiting.extract(key)) calls_[asked.mapped()].reply = &exchange;
       continue;
     }
-    const std::vector<Time>& own = starts[exchange.client];
-    const auto number = static_cast<uint32_t>(std::ranges::upper_bound(own, exchange.at) - own.begin());
+    const std::vector<Time>& client_starts = starts[exchange.client];
+    const auto number =
+        static_cast<uint32_t>(std::ranges::upper_bound(client_starts, exchange.at) - client_starts.begin());
     waiting[key] = calls_.size();
     calls_.push_back({&exchange, nullptr,
                       owners.try_emplace(exchange.connection, Incarnation{exchange.client, number}).first->second});
@@ -77,7 +78,7 @@ Calls::Calls(const Record& record) : record_(record) {
 }
 
 void Calls::index_calls() {
-  for (const Call& call : calls_) {
+  for (const ClientCall& call : calls_) {
     by_api_[call.api()].push_back(&call);
     by_process_[{call.by, call.api()}].push_back(&call);
     const Operation operation = call.operation();
@@ -101,7 +102,7 @@ void Calls::index_calls() {
 /// A batch can begin before the offset that was asked for, and the client skips those records.
 void Calls::index_records() {
   std::map<std::pair<Incarnation, TopicPartition>, int64_t> positions;
-  for (const Call& call : calls_) {
+  for (const ClientCall& call : calls_) {
     if (call.operation() != Operation::kFetch) continue;
     for (const PartitionEntry& asked : call.request->partitions)
       positions[{call.by, {asked.topic, asked.partition}}] = asked.offset;
@@ -119,67 +120,67 @@ const Calls::PartitionIndex& Calls::index_of(const TopicPartition& partition) co
   return found == partitions_.end() ? kUnused : found->second;
 }
 
-std::span<const Call* const> Calls::of(std::string_view api) const {
+std::span<const ClientCall* const> Calls::of(std::string_view api) const {
   const auto found = by_api_.find(api);
   if (found == by_api_.end()) return {};
   return found->second;
 }
 
-std::span<const Call* const> Calls::sent_by(Incarnation process, std::string_view api, TimeSpan period) const {
+std::span<const ClientCall* const> Calls::sent_by(Incarnation process, std::string_view api, TimeSpan period) const {
   const auto found = by_process_.find({process, api});
   if (found == by_process_.end() || period.to < period.from) return {};
-  return {std::ranges::lower_bound(found->second, period.from, {}, &Call::sent),
-          std::ranges::upper_bound(found->second, period.to, {}, &Call::sent)};
+  return {std::ranges::lower_bound(found->second, period.from, {}, &ClientCall::sent),
+          std::ranges::upper_bound(found->second, period.to, {}, &ClientCall::sent)};
 }
 
 std::span<const Batch* const> Calls::batches_to(const TopicPartition& partition) const {
   return index_of(partition).batches;
 }
 
-const Call* Calls::first(std::string_view api, const Test& test) const {
-  for (const Call* call : of(api))
+const ClientCall* Calls::first(std::string_view api, const Test& test) const {
+  for (const ClientCall* call : of(api))
     if (test(*call)) return call;
   return nullptr;
 }
 
-const Call* Calls::last(std::string_view api, const Test& test) const {
-  const std::span<const Call* const> calls = of(api);
-  const auto found = std::find_if(calls.rbegin(), calls.rend(), [&](const Call* call) { return test(*call); });
+const ClientCall* Calls::last(std::string_view api, const Test& test) const {
+  const std::span<const ClientCall* const> calls = of(api);
+  const auto found = std::find_if(calls.rbegin(), calls.rend(), [&](const ClientCall* call) { return test(*call); });
   return found == calls.rend() ? nullptr : *found;
 }
 
-std::vector<const Call*> Calls::deliveries(const InputEntry& input) const {
-  std::vector<const Call*> found;
+std::vector<const ClientCall*> Calls::deliveries(const InputEntry& input) const {
+  std::vector<const ClientCall*> found;
   for (const Delivery& each : index_of(partition_of(input)).deliveries)
     if (input.offset >= each.from && input.offset < each.to) found.push_back(each.fetch);
   return found;
 }
 
-const Call* Calls::delivery_to(Incarnation process, const InputEntry& input, Time until) const {
-  const Call* latest = nullptr;
-  for (const Call* each : deliveries(input))
+const ClientCall* Calls::delivery_to(Incarnation process, const InputEntry& input, Time until) const {
+  const ClientCall* latest = nullptr;
+  for (const ClientCall* each : deliveries(input))
     if (each->by == process && each->done() <= until) latest = each;
   return latest;
 }
 
-const Call* Calls::commit_beyond(const InputEntry& input, const Test& test) const {
+const ClientCall* Calls::commit_beyond(const InputEntry& input, const Test& test) const {
   for (const Commit& commit : index_of(partition_of(input)).commits)
     if (commit.offset > input.offset && (!test || test(*commit.call))) return commit.call;
   return nullptr;
 }
 
 /// Batches overlap only after a leader has lost records, so the nearest one mostly has the offset.
-const Call* Calls::writer_of(const TopicPartition& partition, int64_t offset) const {
+const ClientCall* Calls::writer_of(const TopicPartition& partition, int64_t offset) const {
   const std::map<int64_t, const Batch*>& batches = index_of(partition).by_offset;
   for (auto each = std::make_reverse_iterator(batches.upper_bound(offset)); each != batches.rend(); ++each)
     if (each->second->covers(offset)) return each->second->call;
   return nullptr;
 }
 
-const Call* Calls::transaction_end(const Call& call) const {
+const ClientCall* Calls::transaction_end(const ClientCall& call) const {
   const auto ends = transaction_ends_.find(call.by);
   if (ends == transaction_ends_.end()) return nullptr;
-  for (auto end = std::ranges::lower_bound(ends->second, call.sent(), {}, &Call::sent); end != ends->second.end();
+  for (auto end = std::ranges::lower_bound(ends->second, call.sent(), {}, &ClientCall::sent); end != ends->second.end();
        ++end)
     if (same_producer(**end, call) && (*end)->accepted()) return *end;
   return nullptr;
@@ -198,7 +199,7 @@ const ProcessEvent* Calls::end_of(Incarnation process) const {
   return found == ends_.end() ? nullptr : found->second;
 }
 
-bool may_have_failed(const Call& call) {
+bool may_have_failed(const ClientCall& call) {
   return !call.acknowledged() || call.done() + call.reply->delay > call.sent() + 1_s;
 }
 

@@ -17,7 +17,7 @@ struct Incarnation {
   friend auto operator<=>(const Incarnation&, const Incarnation&) = default;
 };
 
-struct Call {
+struct ClientCall {
   const Exchange* request = nullptr;
   const Exchange* reply = nullptr;  ///< null: none came
   Incarnation by;
@@ -42,7 +42,7 @@ const PartitionEntry* entry_for(const Exchange* exchange, const TopicPartition& 
 
 /// The part of a Produce that goes to one partition. The parts of a request succeed or fail separately.
 struct Batch {
-  const Call* call = nullptr;
+  const ClientCall* call = nullptr;
   TopicPartition partition;
   const PartitionEntry* sent = nullptr;
   const PartitionEntry* answer = nullptr;  ///< null: none came
@@ -66,7 +66,7 @@ inline constexpr TimeSpan kWholeRun{Time{INT64_MIN}};
 
 class Calls {
  public:
-  using Test = std::function<bool(const Call&)>;
+  using Test = std::function<bool(const ClientCall&)>;
 
   /// `record` must outlive it.
   explicit Calls(const Record& record);
@@ -76,26 +76,27 @@ class Calls {
   const Record& record() const { return record_; }
   const std::string& name(NodeId node) const { return record_.header.nodes[node].name; }
   /// In the order of their requests.
-  const std::vector<Call>& all() const { return calls_; }
-  std::span<const Call* const> of(std::string_view api) const;
+  const std::vector<ClientCall>& all() const { return calls_; }
+  std::span<const ClientCall* const> of(std::string_view api) const;
   /// Those that a process sent from `period.from` until `period.to`, both included.
-  std::span<const Call* const> sent_by(Incarnation process, std::string_view api, TimeSpan period = kWholeRun) const;
+  std::span<const ClientCall* const> sent_by(Incarnation process, std::string_view api,
+                                             TimeSpan period = kWholeRun) const;
   const std::vector<Batch>& batches() const { return batches_; }
   std::span<const Batch* const> batches_to(const TopicPartition& partition) const;
   /// Of the calls of `api` that pass `test`; null if there is none.
-  const Call* first(std::string_view api, const Test& test) const;
-  const Call* last(std::string_view api, const Test& test) const;
+  const ClientCall* first(std::string_view api, const Test& test) const;
+  const ClientCall* last(std::string_view api, const Test& test) const;
 
   /// The fetches whose reply has brought this input record to a process.
-  std::vector<const Call*> deliveries(const InputEntry& input) const;
+  std::vector<const ClientCall*> deliveries(const InputEntry& input) const;
   /// The last of these that reached `process` until `until`; null if there is none.
-  const Call* delivery_to(Incarnation process, const InputEntry& input, Time until) const;
+  const ClientCall* delivery_to(Incarnation process, const InputEntry& input, Time until) const;
   /// The first accepted commit of an offset beyond the input record, within a transaction or not; null if none.
-  const Call* commit_beyond(const InputEntry& input, const Test& test = {}) const;
+  const ClientCall* commit_beyond(const InputEntry& input, const Test& test = {}) const;
   /// The write that has put a record into a topic; null if no reply shows that.
-  const Call* writer_of(const TopicPartition& partition, int64_t offset) const;
+  const ClientCall* writer_of(const TopicPartition& partition, int64_t offset) const;
   /// The accepted EndTxn that ended the transaction of `call`; null if there is none.
-  const Call* transaction_end(const Call& call) const;
+  const ClientCall* transaction_end(const ClientCall& call) const;
   /// The first event of this kind of a process; null if there is none.
   const ProcessEvent* event_of(Incarnation process, ProcessEvent::Kind kind, Time from) const;
   /// The event with which a process has stopped working; null if it has not.
@@ -103,13 +104,13 @@ class Calls {
 
  private:
   struct Delivery {
-    const Call* fetch;
+    const ClientCall* fetch;
     int64_t from;
     int64_t to;  ///< exclusive
   };
 
   struct Commit {
-    const Call* call;
+    const ClientCall* call;
     int64_t offset;
   };
   struct PartitionIndex {
@@ -124,21 +125,23 @@ class Calls {
   const PartitionIndex& index_of(const TopicPartition& partition) const;
 
   const Record& record_;
-  std::vector<Call> calls_;
+  std::vector<ClientCall> calls_;
   std::vector<Batch> batches_;
-  std::map<std::string_view, std::vector<const Call*>> by_api_;
-  std::map<std::pair<Incarnation, std::string_view>, std::vector<const Call*>> by_process_;
-  std::map<Incarnation, std::vector<const Call*>> transaction_ends_;
+  std::map<std::string_view, std::vector<const ClientCall*>> by_api_;
+  std::map<std::pair<Incarnation, std::string_view>, std::vector<const ClientCall*>> by_process_;
+  std::map<Incarnation, std::vector<const ClientCall*>> transaction_ends_;
   std::map<TopicPartition, PartitionIndex> partitions_;
   std::vector<Incarnation> event_owners_;  // as Record::events
   std::map<Incarnation, const ProcessEvent*> ends_;
 };
 
 /// Whether a call has failed, or has taken so long that its client may have taken it for failed.
-bool may_have_failed(const Call& call);
+bool may_have_failed(const ClientCall& call);
 /// A process may have several producers, each with its own transactional id and epochs.
-bool same_producer(const Call& one, const Call& other);
-inline bool commits_transaction(const Call* end) { return end != nullptr && end->request->field("Committed") == "1"; }
+bool same_producer(const ClientCall& one, const ClientCall& other);
+inline bool commits_transaction(const ClientCall* end) {
+  return end != nullptr && end->request->field("Committed") == "1";
+}
 
 inline TopicPartition partition_of(const InputEntry& input) { return {input.topic, input.partition}; }
 

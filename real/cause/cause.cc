@@ -27,7 +27,7 @@ void show_faults(const Calls& calls, Story& story) {
            (operation_of(*exchange) != Operation::kFetch || exchange->treatment != Treatment::kDropped ||
             !exchange->reply);
   };
-  for (const Call& call : calls.all())
+  for (const ClientCall& call : calls.all())
     if ((is_hit(call.request) || is_hit(call.reply)) && shown++ < kMostShown / 2) story.show(&call);
 }
 
@@ -62,7 +62,7 @@ scenarios::FailureCause unknown_cause() {
 scenarios::FailureCause untraced_cause(const Calls& calls, const std::string& text) {
   Story story(calls, {});
   show_faults(calls, story);
-  tell_disk_faults(calls, story.say(text));
+  describe_disk_faults(calls, story.add_text(text));
   scenarios::FailureCause cause = story.as(kUnknownCause);
   cause.node.clear();
   cause.moment.clear();

@@ -25,8 +25,8 @@ Explanation explain_crash_loop(const Calls& calls) {
       story.show(&event, event.at == exits.back().at);
   const scenarios::ProcessExit& last = exits.back();
   return story
-      .say(fmt::format("{} exited {} times after the last fault. The last time it {}{}.", last.node, exits.size(),
-                       last.how, last.last_error.empty() ? "" : ", after logging: " + last.last_error))
+      .add_text(fmt::format("{} exited {} times after the last fault. The last time it {}{}.", last.node, exits.size(),
+                            last.how, last.last_error.empty() ? "" : ", after logging: " + last.last_error))
       .as(kCrashLoop);
 }
 

@@ -10,19 +10,19 @@
 namespace wavetank::real {
 namespace {
 
-Story& tell_disk_event(const Calls& calls, const DiskEvent& event, Story& story) {
+Story& describe_disk_event(const Calls& calls, const DiskEvent& event, Story& story) {
   const std::string& node = calls.name(event.node);
   if (event.kind == DiskEvent::Kind::kFailed)
     return story.note(event.at, event.node, "gets " + event.error, true)
-        .say(fmt::format("{} got the error {} for the file {}.", node, event.error, event.file));
+        .add_text(fmt::format("{} got the error {} for the file {}.", node, event.error, event.file));
   story.note(event.since, event.node, "changes " + event.file).note(event.at, event.node, "loses power", true);
   if (!event.undone.empty())
-    return story.say(fmt::format("{} lost power before it had synced its {} of {}, so that was undone.", node,
-                                 event.undone, event.file));
+    return story.add_text(fmt::format("{} lost power before it had synced its {} of {}, so that was undone.", node,
+                                      event.undone, event.file));
   if (event.bytes == 0)
-    return story.say(fmt::format("{} lost power before it had synced the folder of {}, so that new name was lost.",
-                                 node, event.file));
-  return story.say(
+    return story.add_text(fmt::format("{} lost power before it had synced the folder of {}, so that new name was lost.",
+                                      node, event.file));
+  return story.add_text(
       fmt::format("{} lost power, and with it {} bytes of {} that it had not synced.", node, event.bytes, event.file));
 }
 
@@ -49,8 +49,8 @@ Explanation explain_lost_file_write(const Trail& trail) {
   if (trail.is_in_topic() || !trail.is(DamagedResult::Kind::kLost)) return std::nullopt;
   const Calls& calls = trail.calls();
   const InputEntry& input = trail.input();
-  const Call* const commit = input.request ? nullptr : calls.commit_beyond(input);
-  const Call* const fetch = commit != nullptr ? calls.delivery_to(commit->by, input, commit->sent()) : nullptr;
+  const ClientCall* const commit = input.request ? nullptr : calls.commit_beyond(input);
+  const ClientCall* const fetch = commit != nullptr ? calls.delivery_to(commit->by, input, commit->sent()) : nullptr;
   const NodeId worker = commit != nullptr ? commit->by.node : input.request.value_or(InputRequest()).server;
   const TimeSpan work{fetch != nullptr ? fetch->done() : input.sent,
                       commit != nullptr ? commit->sent() : input.acknowledged};
@@ -65,32 +65,33 @@ Explanation explain_lost_file_write(const Trail& trail) {
     if (event->at < work.from || event->since > work.to || node.role == "broker") continue;
     if (event->kind == DiskEvent::Kind::kLost &&
         (of_output ? event->at >= work.to : !node.is_program() && has_vanished(trail))) {
-      tell_disk_event(calls, *event, story.say(done + ".")).say(trail.consequence());
+      describe_disk_event(calls, *event, story.add_text(done + ".")).add_text(trail.consequence());
       if (of_output)
         return story
-            .say("If production writes to an object store or NFS, use WAVETANK_SHARED/remote, which loses nothing.")
+            .add_text(
+                "If production writes to an object store or NFS, use WAVETANK_SHARED/remote, which loses nothing.")
             .as(kUnsyncedWrite);
-      return story.say("Check that the service has production's settings.")
+      return story.add_text("Check that the service has production's settings.")
           .as({kUnsyncedWrite.name, fmt::format("The service {} lost a stored row in a power failure", node.role),
                kUnsyncedWrite.cure});
     }
     if (event->kind == DiskEvent::Kind::kFailed && of_output && event->node == worker)
-      return tell_disk_event(calls, *event, story)
-          .say(done + " all the same.")
-          .say(trail.consequence())
-          .say(quote_log(trail, worker, work))
+      return describe_disk_event(calls, *event, story)
+          .add_text(done + " all the same.")
+          .add_text(trail.consequence())
+          .add_text(quote_log(trail, worker, work))
           .as(kIgnoredDiskError);
   }
   return std::nullopt;
 }
 
-void tell_disk_faults(const Calls& calls, Story& story) {
+void describe_disk_faults(const Calls& calls, Story& story) {
   const std::vector<const DiskEvent*> events = disk_damage_in(calls.record());
   Time last_fault;
   for (const faults::LedgerEntry& fault : calls.record().faults.ledger)
     if (fault.started) last_fault = std::max(last_fault, fault.start);
   const auto first = std::ranges::find_if(events, [&](const DiskEvent* each) { return each->at >= last_fault; });
-  if (first != events.end()) tell_disk_event(calls, **first, story);
+  if (first != events.end()) describe_disk_event(calls, **first, story);
 }
 
 }  // namespace wavetank::real

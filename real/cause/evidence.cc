@@ -21,8 +21,8 @@ std::vector<Neighbour> traced_in(const Calls& calls, const std::vector<TracedRes
     if (each.output.topic != output || stored == places.end()) continue;
     const InputEntry& input = calls.record().input[each.input];
     Neighbour neighbour{&each, &input, stored->second, nullptr, calls.writer_of(each.output, each.offset)};
-    std::vector<const Call*> fetches = calls.deliveries(input);
-    std::erase_if(fetches, [&](const Call* fetch) {
+    std::vector<const ClientCall*> fetches = calls.deliveries(input);
+    std::erase_if(fetches, [&](const ClientCall* fetch) {
       return fetch->done() > neighbour.written() || (neighbour.writer != nullptr && fetch->by != neighbour.writer->by);
     });
     if (fetches.size() == 1 || (neighbour.writer != nullptr && !fetches.empty())) neighbour.fetch = fetches.back();
@@ -40,11 +40,11 @@ std::optional<Duration> longest_overtaken_in(const OutputTrace::Sequence& sequen
   for (const auto& flow : flows) {
     Time first_later = Time::never();
     for (auto each = flow.second.rbegin(); each != flow.second.rend(); ++each) {
-      const Neighbour& own = *each->second;
+      const Neighbour& this_result = *each->second;
       // The rows of one poll have nearly the same time, in any order.
-      if (first_later < own.written() - 10_ms && own.fetch->done() <= first_later)
-        longest = std::max(longest.value_or(0_s), own.written() - own.fetch->done());
-      first_later = std::min(first_later, own.written());
+      if (first_later < this_result.written() - 10_ms && this_result.fetch->done() <= first_later)
+        longest = std::max(longest.value_or(0_s), this_result.written() - this_result.fetch->done());
+      first_later = std::min(first_later, this_result.written());
     }
   }
   return longest;

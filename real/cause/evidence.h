@@ -20,8 +20,8 @@ struct Neighbour {
   const TracedResult* result = nullptr;
   const InputEntry* input = nullptr;
   const StoredRecord* stored = nullptr;
-  const Call* fetch = nullptr;   ///< that led to it; null if several can have
-  const Call* writer = nullptr;  ///< null if no reply shows it, or the output is no topic
+  const ClientCall* fetch = nullptr;   ///< that led to it; null if several can have
+  const ClientCall* writer = nullptr;  ///< null if no reply shows it, or the output is no topic
 
   Time written() const { return writer != nullptr ? writer->sent() : stored->written; }
 };

@@ -96,9 +96,11 @@ void LostBatches::add_gap(const Batch& batch) {
 }
 
 void LostBatches::add_stored_results(Gap& gap) {
-  const Call& write = *gap.batch->call;
+  const ClientCall& write = *gap.batch->call;
   const bool retries = write.request->field("Acks") != "0" && gap.batch->offset() < 0;
-  const auto reached_writer = [&](const Call* fetch) { return fetch->by == write.by && fetch->done() <= write.sent(); };
+  const auto reached_writer = [&](const ClientCall* fetch) {
+    return fetch->by == write.by && fetch->done() <= write.sent();
+  };
   std::set<size_t> inputs;
   for (size_t i = 0; i < trace_.results.size(); ++i) {
     const Neighbour& each = trace_.results[i];
@@ -110,7 +112,7 @@ void LostBatches::add_stored_results(Gap& gap) {
       furthest = std::max(furthest, place.offset);
       continue;
     }
-    const std::vector<const Call*>& fetches = fetches_of_results_[i];
+    const std::vector<const ClientCall*>& fetches = fetches_of_results_[i];
     if ((each.result->keyed && !same_partition) || (!retries && fetches.size() <= 1) ||
         std::ranges::none_of(fetches, reached_writer))
       continue;
@@ -149,7 +151,7 @@ void LostBatches::add_loss(size_t input, const StoredRecord* expected) {
   const InputEntry& entry = calls_.record().input[input];
   const Place place = place_of(entry);
   std::set<Incarnation> readers;
-  for (const Call* fetch : calls_.deliveries(entry))
+  for (const ClientCall* fetch : calls_.deliveries(entry))
     if (readers.insert(fetch->by).second)
       producers_[fetch->by].losses.push_back(
           {input, place, fetch->done(), expected, expected != nullptr ? key_digest(*expected) : 0});
@@ -169,10 +171,10 @@ bool LostBatches::is_routed(const DamagedResult& lost) const {
 
 const Batch* LostBatches::first_carrier(const Producer& producer, const DamagedResult& lost) const {
   const StoredRecord* const expected = lost.expected ? &*lost.expected : nullptr;
-  const auto own = std::ranges::find_if(producer.losses, [&](const Rival& each) {
+  const auto this_loss = std::ranges::find_if(producer.losses, [&](const Rival& each) {
     return each.input == lost.inputs.front() && each.expected == expected;
   });
-  if (own == producer.losses.end()) return nullptr;
+  if (this_loss == producer.losses.end()) return nullptr;
   const bool in_order = !trace_.longest_overtaken;
   const bool exact = is_exact(lost);
   const bool routed = is_routed(lost);
@@ -189,16 +191,16 @@ const Batch* LostBatches::first_carrier(const Producer& producer, const DamagedR
     const Time sent = gap.batch->call->sent();
     if (routed && gap.batch->partition.partition != expected->partition) continue;
     for (; next != producer.losses.end() && next->fetched <= sent; ++next)
-      if (next != own && competes(*next, *own)) rivals.push_back(&*next);
+      if (next != this_loss && competes(*next, *this_loss)) rivals.push_back(&*next);
     const int64_t missing =
-        by_key ? std::min<int64_t>(gap.missing, std::ranges::count(gap.keys, own->key)) : gap.missing;
+        by_key ? std::min<int64_t>(gap.missing, std::ranges::count(gap.keys, this_loss->key)) : gap.missing;
     const auto room_for = [&](const Rival& loss) {
       return missing - std::ranges::count_if(gap.stored_later, [&](const Rival& each) { return competes(each, loss); });
     };
-    const auto furthest = gap.furthest.find(own->place.partition);
-    const bool passed = in_order && furthest != gap.furthest.end() && furthest->second > own->place.offset;
-    const bool possible = own->fetched <= sent && !passed && !(exact && gap.recognised);
-    if (possible && room_for(*own) > std::ssize(rivals) - (gap.repeats ? 0 : taken)) return gap.batch;
+    const auto furthest = gap.furthest.find(this_loss->place.partition);
+    const bool passed = in_order && furthest != gap.furthest.end() && furthest->second > this_loss->place.offset;
+    const bool possible = this_loss->fetched <= sent && !passed && !(exact && gap.recognised);
+    if (possible && room_for(*this_loss) > std::ssize(rivals) - (gap.repeats ? 0 : taken)) return gap.batch;
     if (gap.repeats || !producer.adds_up) continue;
     for (int64_t used = 0; taken < std::ssize(rivals) && room_for(*rivals[taken]) > used; ++used) ++taken;
   }

@@ -68,7 +68,7 @@ class LostBatches {
   const OutputTrace& trace_;
   std::map<TopicPartition, size_t> partitions_;
   std::vector<Place> places_of_results_;                            // as OutputTrace::results
-  std::vector<std::vector<const Call*>> fetches_of_results_;        // likewise
+  std::vector<std::vector<const ClientCall*>> fetches_of_results_;  // likewise
   std::set<Content> stored_;                                        // in the output
   std::set<std::pair<int32_t, int64_t>> offsets_;                   // likewise
   std::set<std::pair<int32_t, uint32_t>> accepted_;                 // the partitions and digests of batches

@@ -30,7 +30,7 @@ std::string transaction_text(const PathStep& step) {
 bool was_made_up_for(const PathStep& failed, std::span<const PathStep* const> later, Time until) {
   for (const PathStep* each : later) {
     if (each->at > until + 1_s) break;
-    if (each->partition == failed.partition && trouble_of(*each).empty()) return true;
+    if (each->partition == failed.partition && problem_of(*each).empty()) return true;
   }
   return false;
 }
@@ -46,7 +46,7 @@ std::string joined_clauses(const std::vector<std::string>& clauses) {
                      clauses.back());
 }
 
-std::string trouble_of(const Exchange& request, const Exchange* reply, const TopicPartition* partition) {
+std::string problem_of(const Exchange& request, const Exchange* reply, const TopicPartition* partition) {
   if (request.treatment == Treatment::kDropped) return "was lost";
   if (reply == nullptr || reply->treatment == Treatment::kDropped) return "got no reply";
   const PartitionEntry* const part = partition != nullptr ? entry_for(reply, *partition) : nullptr;
@@ -54,23 +54,23 @@ std::string trouble_of(const Exchange& request, const Exchange* reply, const Top
   return error != 0 ? "was answered with " + error_text(error) : "";
 }
 
-std::string trouble_of(const PathStep& step) {
-  return step.message == nullptr || step.of_call ? "" : trouble_of(*step.message, step.reply, &step.partition);
+std::string problem_of(const PathStep& step) {
+  return step.message == nullptr || step.of_call ? "" : problem_of(*step.message, step.reply, &step.partition);
 }
 
 std::string Narrative::write_clause(const PathStep& write) const {
-  const std::string trouble = trouble_of(write);
+  const std::string problem = problem_of(write);
   const Duration late = write.message->delay + (write.reply != nullptr ? write.reply->delay : 0_s);
-  const std::string flaw = trouble.empty() && late > kNoticeableDelay ? "was delayed by " + for_people(late) : trouble;
+  const std::string flaw = problem.empty() && late > kNoticeableDelay ? "was delayed by " + for_people(late) : problem;
   if (write.is_inferred())
     return fmt::format("sent it to {}{}", around_.name(write.server), flaw.empty() ? "" : " in a message that " + flaw);
-  if (!trouble.empty()) return fmt::format("sent its result to {} in a write that {}", write.place, trouble);
+  if (!problem.empty()) return fmt::format("sent its result to {} in a write that {}", write.place, problem);
   return fmt::format("wrote its result to {}{}{}", write.place, transaction_text(write),
                      flaw.empty() || write.in_transaction ? "" : " in a request that " + flaw);
 }
 
 /// The writes to one place that went alike share a clause.
-void Narrative::tell_writes(const std::vector<const PathStep*>& writes) {
+void Narrative::describe_writes(const std::vector<const PathStep*>& writes) {
   constexpr size_t kMostClauses = 3;
   std::vector<std::pair<std::string, std::vector<const PathStep*>>> alike;
   for (const PathStep* write : writes) {
@@ -80,29 +80,29 @@ void Narrative::tell_writes(const std::vector<const PathStep*>& writes) {
     same->second.push_back(write);
   }
   if (alike.size() > kMostClauses) alike.erase(alike.begin() + 1, alike.end() - (kMostClauses - 1));
-  for (const auto& [clause, own] : alike) {
-    const PathStep& first = *own.front();
+  for (const auto& [clause, alike_writes] : alike) {
+    const PathStep& first = *alike_writes.front();
     show(first);
-    show(*own.back());
-    tell(first.at, own.size() == 1 ? clause : fmt::format("{} ({} times)", clause, own.size()));
+    show(*alike_writes.back());
+    add_clause(first.at, alike_writes.size() == 1 ? clause : fmt::format("{} ({} times)", clause, alike_writes.size()));
   }
 }
 
-void Narrative::tell_acknowledgement(const Handling& handling) {
+void Narrative::describe_acknowledgement(const Handling& handling) {
   if (handling.acknowledgements.empty() || around_.runs_job()) return;
   const PathStep* const effective = handling.acknowledgement();
   const PathStep& step = effective != nullptr ? *effective : *handling.acknowledgements.back();
-  const std::string trouble = trouble_of(step);
+  const std::string problem = problem_of(step);
   show(step);
   if (step.of_call)
-    tell(step.at, step.message == nullptr ? "answered its caller with success" : "answered its caller");
+    add_clause(step.at, step.message == nullptr ? "answered its caller with success" : "answered its caller");
   else if (step.is_inferred())
-    tell(step.at, fmt::format("sent {} a message that {}", around_.name(step.server),
-                              effective != nullptr ? "may be its acknowledgement" : "was lost"));
+    add_clause(step.at, fmt::format("sent {} a message that {}", around_.name(step.server),
+                                    effective != nullptr ? "may be its acknowledgement" : "was lost"));
   else if (step.outcome != InputStep::Outcome::kOk)
-    tell(step.at, "sent an acknowledgement that " + (trouble.empty() ? "failed" : trouble));
+    add_clause(step.at, "sent an acknowledgement that " + (problem.empty() ? "failed" : problem));
   else
-    tell(step.at, "acknowledged it" + transaction_text(step));
+    add_clause(step.at, "acknowledged it" + transaction_text(step));
 }
 
 std::string Narrative::ending(const ProcessEvent& end) {
@@ -116,18 +116,18 @@ std::string Narrative::ending(const ProcessEvent& end) {
   return fmt::format("lost power at {} with unsynced changes to {}", time_text(end.at), loss->file);
 }
 
-void Narrative::tell_end(const ProcessEvent* end) {
+void Narrative::describe_end(const ProcessEvent* end) {
   // A kill at a message is recorded just before that message.
-  if (end != nullptr) tell(end->at + (end->kind == ProcessEvent::Kind::kEnded ? 5_ms : 0_s), ending(*end));
+  if (end != nullptr) add_clause(end->at + (end->kind == ProcessEvent::Kind::kEnded ? 5_ms : 0_s), ending(*end));
 }
 
-void Narrative::tell_pause(const Downtime* pause) {
+void Narrative::describe_pause(const Downtime* pause) {
   if (pause == nullptr) return;
   const Time until = std::min(pause->until(), around_.record().ending.ended);
   note(pause->began->at, pause->began->node, "is paused");
   if (pause->ended != nullptr && pause->ended->kind == ProcessEvent::Kind::kResumed)
     note(until, pause->began->node, "resumes");
-  tell(pause->began->at, fmt::format("was paused from {} to {}", time_text(pause->began->at), time_text(until)));
+  add_clause(pause->began->at, fmt::format("was paused from {} to {}", time_text(pause->began->at), time_text(until)));
 }
 
 std::string Narrative::take_clauses() {
@@ -184,14 +184,14 @@ std::string Narrative::hindrance(Incarnation process, TimeSpan period) {
   auto write = std::ranges::lower_bound(writes, period.from, {}, [](const PathStep* each) { return each->at; });
   for (write -= write != writes.begin() ? 1 : 0; write != writes.end() && (*write)->at <= period.to; ++write) {
     const PathStep& step = **write;
-    const std::string trouble = trouble_of(step);
-    if (step.is_inferred() || trouble.empty() || (step.reply == nullptr && step.outcome != InputStep::Outcome::kFailed))
+    const std::string problem = problem_of(step);
+    if (step.is_inferred() || problem.empty() || (step.reply == nullptr && step.outcome != InputStep::Outcome::kFailed))
       continue;
     // A write that was only under way at the death of its process has held up nothing.
     if (step.outcome != InputStep::Outcome::kFailed && step.reply->at >= around_.death_of(process)) continue;
     if (was_made_up_for(step, {std::next(write), writes.end()}, period.to)) continue;
     show(*step.message, fmt::format("{} to {}", step.message->api, partition_name(step.partition)));
-    return fmt::format("a write of {} to {} at {} {}", name, step.place, time_text(step.at), trouble);
+    return fmt::format("a write of {} to {} at {} {}", name, step.place, time_text(step.at), problem);
   }
   for (const Exchange* request : around_.requests_of(process, period)) {
     const Exchange* const reply = around_.reply_to(*request);
@@ -200,7 +200,7 @@ std::string Narrative::hindrance(Incarnation process, TimeSpan period) {
     if (request->api != kServiceApi || !lost) continue;
     show(*request, "message");
     return fmt::format("a message of {} to {} at {} {}", name, around_.name(request->server), time_text(request->at),
-                       trouble_of(*request, reply));
+                       problem_of(*request, reply));
   }
   return {};
 }
@@ -248,7 +248,7 @@ void Narrative::note(Time at, NodeId node, std::string text) {
   account_.steps.push_back({at, scenarios::DiagramStep::Kind::kEvent, around_.name(node), "", std::move(text)});
 }
 
-void Narrative::say(std::string sentence, bool capitalize) {
+void Narrative::add_text(std::string sentence, bool capitalize) {
   if (capitalize) sentence.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(sentence.front())));
   account_.text += fmt::format("{}{}.", account_.text.empty() ? "" : " ", sentence);
 }

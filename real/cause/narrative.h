@@ -15,11 +15,11 @@ class Narrative {
   Narrative(const Paths& paths, std::string subject) : paths_(paths), subject_(std::move(subject)) {}
 
   /// Each of these adds a clause about the current process, and its steps. They ignore null.
-  void tell_writes(const std::vector<const PathStep*>& writes);
-  void tell_acknowledgement(const Handling& handling);
-  void tell_end(const ProcessEvent* end);
-  void tell_pause(const Downtime* pause);
-  void tell(Time at, std::string clause) { clauses_.emplace_back(at, std::move(clause)); }
+  void describe_writes(const std::vector<const PathStep*>& writes);
+  void describe_acknowledgement(const Handling& handling);
+  void describe_end(const ProcessEvent* end);
+  void describe_pause(const Downtime* pause);
+  void add_clause(Time at, std::string clause) { clauses_.emplace_back(at, std::move(clause)); }
   /// Shows the delivery, and takes the clauses so far in the order of time: "was delivered to worker-1, which
   /// acknowledged it and was killed at 3.001 s". `how` follows the verb.
   std::string delivered(const PathStep& delivery, std::string_view how = "");
@@ -44,7 +44,7 @@ class Narrative {
   void rename_subject(std::string subject) { subject_ = std::move(subject); }
 
   /// Adds a sentence. `capitalize` must be false if it begins with the name of a node.
-  void say(std::string sentence, bool capitalize = true);
+  void add_text(std::string sentence, bool capitalize = true);
   /// Its moment is the first end that was told, or else the fault that had begun last at the decisive step.
   Account finish(std::string title, NodeId node, Departure departure = Departure::kOther);
 
@@ -68,7 +68,7 @@ std::string time_text(Time at);
 /// "a, b and c".
 std::string joined_clauses(const std::vector<std::string>& clauses);
 /// "was lost", "was answered with X" or "got no reply"; "" if the client got a reply without a known error.
-std::string trouble_of(const Exchange& request, const Exchange* reply, const TopicPartition* partition = nullptr);
-std::string trouble_of(const PathStep& step);
+std::string problem_of(const Exchange& request, const Exchange* reply, const TopicPartition* partition = nullptr);
+std::string problem_of(const PathStep& step);
 
 }  // namespace wavetank::real

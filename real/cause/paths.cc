@@ -67,24 +67,24 @@ void Paths::add_requests() {
 }
 
 /// Left out are the traffic within a service, and what Wavetank itself reads.
-void Paths::add_step(const InputStep& own) {
-  const Exchange& message = record().exchanges[own.exchange];
-  if (own.node >= record().header.nodes.size() || own.node != message.client) return;
-  const bool writes = own.kind == InputStep::Kind::kWrite;
-  const bool by_program = around_.is_program(own.node);
-  if (around_.role(own.node) == around_.role(own.server) || (!by_program && !writes)) return;
-  if (around_.is_program(own.server) && !(by_program && writes)) return;
-  PathStep& step = steps_.emplace_back(PathStep{own, around_.client_of(message)});
+void Paths::add_step(const InputStep& input_step) {
+  const Exchange& message = record().exchanges[input_step.exchange];
+  if (input_step.node >= record().header.nodes.size() || input_step.node != message.client) return;
+  const bool writes = input_step.kind == InputStep::Kind::kWrite;
+  const bool by_program = around_.is_program(input_step.node);
+  if (around_.role(input_step.node) == around_.role(input_step.server) || (!by_program && !writes)) return;
+  if (around_.is_program(input_step.server) && !(by_program && writes)) return;
+  PathStep& step = steps_.emplace_back(PathStep{input_step, around_.client_of(message)});
   step.message = &message;
-  step.place = step.is_inferred() ? around_.role(own.server) : own.partition.topic;
-  if (own.kind == InputStep::Kind::kDeliver) {
+  step.place = step.is_inferred() ? around_.role(input_step.server) : input_step.partition.topic;
+  if (input_step.kind == InputStep::Kind::kDeliver) {
     step.at += message.delay;
     if (step.at > around_.death_of(step.by)) step.outcome = InputStep::Outcome::kFailed;
     return;
   }
   step.reply = around_.reply_to(message);
-  step.in_transaction = !message.transaction.empty() && (writes || own.kind == InputStep::Kind::kAcknowledge);
-  if (around_.is_program(own.server)) add_call(step);
+  step.in_transaction = !message.transaction.empty() && (writes || input_step.kind == InputStep::Kind::kAcknowledge);
+  if (around_.is_program(input_step.server)) add_call(step);
 }
 
 void Paths::add_call(const PathStep& write) {
@@ -116,8 +116,9 @@ void Paths::link_transactions() {
       ends[producer_of(step)].emplace(arrival_of(step), &step);
   for (PathStep& step : steps_) {
     if (!step.in_transaction) continue;
-    const std::multimap<Time, const PathStep*>& own = ends[producer_of(step)];
-    if (const auto end = own.lower_bound(arrival_of(step)); end != own.end()) step.transaction_end = end->second;
+    const std::multimap<Time, const PathStep*>& producer_ends = ends[producer_of(step)];
+    if (const auto end = producer_ends.lower_bound(arrival_of(step)); end != producer_ends.end())
+      step.transaction_end = end->second;
   }
 }
 
@@ -156,15 +157,16 @@ std::vector<Handling> Paths::handlings(size_t input, std::span<const PathStep* c
       const auto is_source = [&](const PathStep& delivery) {
         return is_own(delivery) && delivery.place == step->place;
       };
-      if (Handling* const own = latest_handling(all, is_source)) own->acknowledgements.push_back(step);
+      if (Handling* const source_handling = latest_handling(all, is_source))
+        source_handling->acknowledgements.push_back(step);
     } else {
       // The processes of a job pass records to each other.
       const auto is_of_job = [&](const PathStep& delivery) {
         return around_.runs_job() && around_.role(delivery.node) == around_.role(step->node);
       };
-      Handling* own = latest_handling(all, is_of_job);
-      if (own == nullptr) own = latest_handling(all, is_own);
-      if (own != nullptr) own->writes.push_back(step);
+      Handling* writer_handling = latest_handling(all, is_of_job);
+      if (writer_handling == nullptr) writer_handling = latest_handling(all, is_own);
+      if (writer_handling != nullptr) writer_handling->writes.push_back(step);
     }
   }
   return all;
@@ -182,8 +184,8 @@ std::vector<const PathStep*> Paths::steps_of_carriers(std::span<const Carrier> c
 
 std::vector<Time> Paths::result_times(size_t input, const std::string& output) const {
   std::vector<Time> times;
-  if (const auto own = result_times_.find(output); own != result_times_.end())
-    for (auto each = own->second.lower_bound(input); each != own->second.upper_bound(input); ++each)
+  if (const auto output_times = result_times_.find(output); output_times != result_times_.end())
+    for (auto each = output_times->second.lower_bound(input); each != output_times->second.upper_bound(input); ++each)
       times.push_back(each->second);
   std::ranges::sort(times);
   return times;

@@ -13,8 +13,8 @@ Explanation explain_lost_file_write(const Trail& trail);
 Explanation explain_crash_loop(const Calls& calls);
 
 /// Adds who took an HTTP request or a command, and its outcome. Adds nothing for a Kafka record.
-void tell_request(const Calls& calls, const InputEntry& input, Story& story);
+void describe_request(const Calls& calls, const InputEntry& input, Story& story);
 /// Adds what the last fault did to a file, if anything.
-void tell_disk_faults(const Calls& calls, Story& story);
+void describe_disk_faults(const Calls& calls, Story& story);
 
 }  // namespace wavetank::real

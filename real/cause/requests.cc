@@ -22,11 +22,12 @@ struct RequestHandling {
       if (event.node == server.node && event.kind == ProcessEvent::Kind::kStarted && event.at <= request.began)
         ++server.number;
     const Time until = std::min(request.ended, calls.record().ending.ended) + kSendAfterReply;
-    if (const ProcessEvent* const own = calls.end_of(server); own != nullptr && own->at <= until) end = own;
+    if (const ProcessEvent* const server_end = calls.end_of(server); server_end != nullptr && server_end->at <= until)
+      end = server_end;
     stores = service_calls(calls, server, {request.began, request.ended});
     const std::vector<RecordedNode>& nodes = calls.record().header.nodes;
     for (const Batch& batch : calls.batches()) {
-      const Call& call = *batch.call;
+      const ClientCall& call = *batch.call;
       if (nodes[call.by.node].role == nodes[server.node].role) topics.insert(batch.partition.topic);
       if (call.by != server || call.sent() < request.began) continue;
       produced |= batch.accepted();
@@ -36,8 +37,8 @@ struct RequestHandling {
   }
 
   const ProcessEvent* end = nullptr;
-  std::span<const Call* const> stores;  ///< its calls to services until it replied
-  std::set<std::string> topics;         ///< that its program ever wrote
+  std::span<const ClientCall* const> stores;  ///< its calls to services until it replied
+  std::set<std::string> topics;               ///< that its program ever wrote
   const Batch* failed = nullptr;
   bool produced = false;   ///< a broker has accepted any of its records
   bool delivered = false;  ///< and among them the lost one
@@ -45,13 +46,13 @@ struct RequestHandling {
 
 }  // namespace
 
-void tell_request(const Calls& calls, const InputEntry& input, Story& story) {
+void describe_request(const Calls& calls, const InputEntry& input, Story& story) {
   const InputRequest request = input.request.value_or(InputRequest());
   if (request.ended == Time::never()) return;
   const std::string outcome = input.error.empty() ? "was acknowledged" : input.error;
   const bool served = request.server < calls.record().header.nodes.size();
-  story.say(fmt::format("{} took {} at {}, which {}.", served ? calls.name(request.server) : "The input's command",
-                        place_text(input), to_string(request.began, 3), outcome));
+  story.add_text(fmt::format("{} took {} at {}, which {}.", served ? calls.name(request.server) : "The input's command",
+                             place_text(input), to_string(request.began, 3), outcome));
   if (served) story.note(request.began, request.server, "takes " + place_text(input));
   if (served && input.error.empty()) story.note(request.ended, request.server, "acknowledges the request");
 }
@@ -79,18 +80,19 @@ Explanation explain_lost_request(const Trail& trail) {
   const std::string& name = calls.name(input.request->server);
   Story story(calls, {});
   story.about(input.request->server);
-  tell_request(calls, input, story);
+  describe_request(calls, input, story);
   story.show(handling.stores.empty() ? nullptr : handling.stores.back())
       .show(handling.failed, true)
       .show(handling.end, true);
-  story.say(kept == results.end() ? fmt::format("Its result is not in {}.", lacking)
-                                  : fmt::format("Its result is in {}, but not in {}.", kept->output.topic, lacking));
+  story.add_text(kept == results.end()
+                     ? fmt::format("Its result is not in {}.", lacking)
+                     : fmt::format("Its result is in {}, but not in {}.", kept->output.topic, lacking));
   if (handling.failed != nullptr)
-    story.say(fmt::format("A Produce of {} to {} {}.", name, partition_name(handling.failed->partition),
-                          failure_text(*handling.failed)));
+    story.add_text(fmt::format("A Produce of {} to {} {}.", name, partition_name(handling.failed->partition),
+                               failure_text(*handling.failed)));
   if (handling.end != nullptr)
-    story.say(fmt::format("{} {} at {}, and no process made up for the missing write.", name,
-                          ending_text(*handling.end), to_string(handling.end->at, 3)));
+    story.add_text(fmt::format("{} {} at {}, and no process made up for the missing write.", name,
+                               ending_text(*handling.end), to_string(handling.end->at, 3)));
   return story.as(kept == results.end() ? kEarlyReply : kDualWrite);
 }
 

@@ -12,7 +12,7 @@
 
 namespace wavetank::real {
 
-Story& Story::say(const std::string& text) {
+Story& Story::add_text(const std::string& text) {
   text_ += (text_.empty() || text.empty() ? "" : " ") + text;
   return *this;
 }
@@ -31,7 +31,7 @@ void Story::add(const Exchange& exchange, bool decisive) {
 }
 
 /// A fetch is shown by its records if it has any, because its request may be long ago and need not name the partition.
-Story& Story::show(const Call* call, bool decisive) {
+Story& Story::show(const ClientCall* call, bool decisive) {
   if (call == nullptr || std::ranges::count(shown_, call) != 0) return *this;
   shown_.push_back(call);
   if (node_ == kNoNode) node_ = call->by.node;
@@ -148,7 +148,7 @@ std::string ending_text(const ProcessEvent& event) {
                                                        : event.text;
 }
 
-std::string failure_text(const Call& call) {
+std::string failure_text(const ClientCall& call) {
   if (call.request->treatment == Treatment::kDropped) return "was lost";
   if (call.reply == nullptr) return "got no reply";
   if (call.reply->treatment == Treatment::kDropped) return "went unanswered, because its reply was lost";

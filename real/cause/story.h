@@ -23,9 +23,9 @@ class Story {
   Story(const Calls& calls, TopicPartition subject) : calls_(calls), subject_(std::move(subject)) {}
 
   /// Adds whole sentences.
-  Story& say(const std::string& text);
+  Story& add_text(const std::string& text);
   /// These ignore null, and what the diagram has already.
-  Story& show(const Call* call, bool decisive = false);
+  Story& show(const ClientCall* call, bool decisive = false);
   Story& show(const Batch* batch, bool decisive = false);
   Story& show(const ProcessEvent* event, bool decisive = false);
   Story& note(Time at, NodeId node, std::string text, bool decisive = false);
@@ -63,7 +63,7 @@ std::string place_text(const InputEntry& input);
 /// "was killed", "got SIGTERM" or "exited with code 1".
 std::string ending_text(const ProcessEvent& event);
 /// Of a call that was not acknowledged: "was answered with NOT_COORDINATOR", "was lost".
-std::string failure_text(const Call& call);
+std::string failure_text(const ClientCall& call);
 std::string failure_text(const Batch& batch);
 /// "NOT_COORDINATOR", or "error 123".
 std::string error_text(int16_t code);

@@ -59,10 +59,10 @@ Incarnation Surroundings::process_at(NodeId node, Time at) const {
 Incarnation Surroundings::client_of(const Exchange& message) const { return clients_.at(message.connection); }
 
 std::span<const Exchange* const> Surroundings::requests_of(Incarnation process, TimeSpan period) const {
-  const auto own = requests_.find(process);
-  if (own == requests_.end() || period.to < period.from) return {};
-  return {std::ranges::lower_bound(own->second, period.from, {}, &Exchange::at),
-          std::ranges::upper_bound(own->second, period.to, {}, &Exchange::at)};
+  const auto process_requests = requests_.find(process);
+  if (process_requests == requests_.end() || period.to < period.from) return {};
+  return {std::ranges::lower_bound(process_requests->second, period.from, {}, &Exchange::at),
+          std::ranges::upper_bound(process_requests->second, period.to, {}, &Exchange::at)};
 }
 
 const Exchange* Surroundings::reply_to(const Exchange& request) const {

@@ -53,8 +53,8 @@ const Neighbour* Trail::adjacent(Incarnation process, bool later) const {
     const auto next = results.upper_bound(input().offset);
     return next == results.end() ? nullptr : next->second;
   }
-  const auto own = results.lower_bound(input().offset);
-  return own == results.begin() ? nullptr : results.lower_bound(std::prev(own)->first)->second;
+  const auto first_result = results.lower_bound(input().offset);
+  return first_result == results.begin() ? nullptr : results.lower_bound(std::prev(first_result)->first)->second;
 }
 
 /// If no reply has the record's offset, its batch is one without an offset: by its content, or as the last such batch
@@ -92,14 +92,14 @@ std::string Trail::consequence() const {
                                        : "wrong");
 }
 
-const Call* commit_after(const Calls& calls, const Call& fetch, const InputEntry& input) {
-  return calls.commit_beyond(input, [&](const Call& call) {
+const ClientCall* commit_after(const Calls& calls, const ClientCall& fetch, const InputEntry& input) {
+  return calls.commit_beyond(input, [&](const ClientCall& call) {
     return call.by == fetch.by && call.sent() >= fetch.done() &&
            (call.request->transaction.empty() || commits_transaction(calls.transaction_end(call)));
   });
 }
 
-std::span<const Call* const> service_calls(const Calls& calls, Incarnation process, TimeSpan period) {
+std::span<const ClientCall* const> service_calls(const Calls& calls, Incarnation process, TimeSpan period) {
   return calls.sent_by(process, kServiceApi, period);
 }
 

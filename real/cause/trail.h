@@ -53,8 +53,8 @@ class Trail {
 };
 
 /// The first commit beyond `input` that followed `fetch` in its process and took effect; null if there is none.
-const Call* commit_after(const Calls& calls, const Call& fetch, const InputEntry& input);
+const ClientCall* commit_after(const Calls& calls, const ClientCall& fetch, const InputEntry& input);
 /// The requests of a process to services other than Kafka.
-std::span<const Call* const> service_calls(const Calls& calls, Incarnation process, TimeSpan period);
+std::span<const ClientCall* const> service_calls(const Calls& calls, Incarnation process, TimeSpan period);
 
 }  // namespace wavetank::real

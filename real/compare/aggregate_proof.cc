@@ -246,8 +246,8 @@ class AggregateProver {
       std::set<long double> distances;
       for (const Row* row : rows_) {
         const std::string* const text = text_at(*row, column);
-        const std::optional<long double> own = text == nullptr ? std::nullopt : time_or_number_in(*text);
-        distances.insert(own ? *own - time_or_number_in(*text_at(*row, window)).value_or(0) : INFINITY);
+        const std::optional<long double> input_time = text == nullptr ? std::nullopt : time_or_number_in(*text);
+        distances.insert(input_time ? *input_time - time_or_number_in(*text_at(*row, window)).value_or(0) : INFINITY);
       }
       if (distances.size() == 1 && std::isfinite(*distances.begin()) && !proof_.roles.contains(column))
         proof_.windows.push_back(column);

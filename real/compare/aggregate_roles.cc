@@ -196,18 +196,21 @@ ColumnRole running_role_in(const std::vector<TracedNumber>& results, const std::
                            const InputTable::Numbers& column) {
   using Before = std::optional<long double>;
   bool negative = false;
-  const auto own = [&](size_t input) {
+  const auto input_value = [&](size_t input) {
     const long double sum = std::accumulate(column[input].begin(), column[input].end(), 0.0L);
     negative |= sum < 0;
     return sum;
   };
-  if (follows_steps(results, groups, [&](Before before, size_t input) { return before.value_or(0) + own(input); }))
+  if (follows_steps(results, groups,
+                    [&](Before before, size_t input) { return before.value_or(0) + input_value(input); }))
     return negative ? ColumnRole::kAverage : ColumnRole::kSum;
-  if (follows_steps(results, groups,
-                    [&](Before before, size_t input) { return std::min(before.value_or(own(input)), own(input)); }))
+  if (follows_steps(results, groups, [&](Before before, size_t input) {
+        return std::min(before.value_or(input_value(input)), input_value(input));
+      }))
     return ColumnRole::kMinimum;
-  if (follows_steps(results, groups,
-                    [&](Before before, size_t input) { return std::max(before.value_or(own(input)), own(input)); }))
+  if (follows_steps(results, groups, [&](Before before, size_t input) {
+        return std::max(before.value_or(input_value(input)), input_value(input));
+      }))
     return ColumnRole::kMaximum;
   return ColumnRole::kUnknown;
 }

@@ -60,7 +60,8 @@ bool repeats_an_item(const std::string& name, const std::vector<OpenedBatch>& ba
   return std::ranges::equal(
       envelope_texts(name, batches), batches, [](const std::string& text, const OpenedBatch& batch) {
         return std::ranges::any_of(batch.items, [&](const auto& item) {
-          return std::ranges::any_of(item.second, [&](const auto& own) { return own.second.text == text; });
+          return std::ranges::any_of(item.second,
+                                     [&](const auto& item_field) { return item_field.second.text == text; });
         });
       });
 }

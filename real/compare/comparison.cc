@@ -58,7 +58,7 @@ class Comparer {
         runs_(runs),
         input_(input),
         expected_(contract.rows_that_count(runs.without_faults)),
-        excess_(contract.rows_that_count(runs.own.rows)) {}
+        excess_(contract.rows_that_count(runs.observed.rows)) {}
 
   OutputComparison run() {
     result_.expected = expected_.size();
@@ -67,7 +67,7 @@ class Comparer {
     cancel_equal_rows(missing_, excess_);
     if (!contract_.key.empty()) {
       last_wanted_ = contract_.last_of_keys(runs_.without_faults);
-      last_found_ = contract_.last_of_keys(runs_.own.rows);
+      last_found_ = contract_.last_of_keys(runs_.observed.rows);
     }
     take_copies();
     const bool events = contract_.mode == OutputContract::Mode::kEvents;
@@ -165,7 +165,7 @@ class Comparer {
     };
     std::set<std::set<Fields>> known;
     for (const auto& [record, results] : results_by_record(runs_.without_faults)) known.insert(identities(results));
-    for (const auto& [record, results] : results_by_record(runs_.own.rows))
+    for (const auto& [record, results] : results_by_record(runs_.observed.rows))
       if (!known.contains(identities(results)))
         result_.regrouped.push_back({"the list with " + fields_text(*results.begin()), *results.begin()});
   }
@@ -188,13 +188,14 @@ class Comparer {
   void add_outweighed() {
     if (result_.higher.empty() || !contract_.shows_addends) return;
     auto wanted = addends_in(runs_.without_faults);
-    auto found = addends_in(runs_.own.rows);
+    auto found = addends_in(runs_.observed.rows);
     for (const ResultDifference& each : result_.higher) {
       const auto& right = wanted[contract_.key_of(each.fields)];
-      auto& own = found[contract_.key_of(each.fields)];
-      if (!std::ranges::all_of(own, [&](const auto& addend) { return right.contains(addend.first); })) continue;
+      auto& found_addends = found[contract_.key_of(each.fields)];
+      if (!std::ranges::all_of(found_addends, [&](const auto& addend) { return right.contains(addend.first); }))
+        continue;
       const auto skipped =
-          std::ranges::find_if(right, [&](const auto& addend) { return own[addend.first] < addend.second; });
+          std::ranges::find_if(right, [&](const auto& addend) { return found_addends[addend.first] < addend.second; });
       if (skipped != right.end())
         result_.outweighed.push_back(
             {fmt::format("{}; a step of {} is missing", each.text, skipped->first), each.fields});
@@ -254,7 +255,7 @@ class Comparer {
 
   void add_earlier_results() {
     std::set<Fields> seen;
-    for (const Row& row : runs_.own.rows) {
+    for (const Row& row : runs_.observed.rows) {
       if (!row.record->current) continue;
       if (!seen.insert(row.fields).second) copies_.push_back(row);
       if (last_in(last_found_, row)->fields != row.fields)
@@ -264,7 +265,7 @@ class Comparer {
 
   void add_missing() {
     std::map<Fields, const Row*> discarded;
-    for (const Row& row : runs_.own.discarded) discarded.emplace(row.fields, &row);
+    for (const Row& row : runs_.observed.discarded) discarded.emplace(row.fields, &row);
     for (const Row& row : missing_) {
       const std::optional<size_t> cause = contract_.cause_of(row.fields, input_);
       const bool diverted = cause && runs_.diverted.contains(*cause);
@@ -272,7 +273,8 @@ class Comparer {
       if (cause && !diverted) result_.lost_inputs.push_back(*cause);
       ResultDifference loss{fields_text(row.fields), row.fields, row.record};
       if (const auto call = discarded.find(row.fields); call != discarded.end()) {
-        const Row& owner = *std::ranges::find(runs_.own.rows, call->second->idempotency_key, &Row::idempotency_key);
+        const Row& owner =
+            *std::ranges::find(runs_.observed.rows, call->second->idempotency_key, &Row::idempotency_key);
         loss.text += ", which was sent under the idempotency key of " + fields_text(owner.fields);
         loss.found = {owner.record, call->second->record};
         loss.by_idempotency_key = true;
@@ -306,7 +308,7 @@ class Comparer {
   void add_excess() {
     if (copies_.empty() && excess_.empty()) return;
     const std::map<Fields, const Row*> expected = first_rows(expected_);
-    const std::map<Fields, const Row*> written = first_rows(runs_.own.rows);
+    const std::map<Fields, const Row*> written = first_rows(runs_.observed.rows);
     for (const std::vector<Row>* rows : {&copies_, &excess_})
       for (const Row& row : *rows) {
         const Row* const wanted = counterpart(expected, row);

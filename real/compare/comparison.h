@@ -55,7 +55,7 @@ struct OutputComparison {
 
 struct ComparedRuns {
   const std::vector<Row>& without_faults;  ///< Reference::all, or a part of it
-  const Effects& own;
+  const Effects& observed;
   std::set<size_t> diverted = {};  ///< the input records that a fault sent to a dead-letter topic
 };
 

@@ -71,11 +71,11 @@ class ResultDeviations {
     if (expected.size() != found.size()) return std::nullopt;
     NumbersByField deviations;
     for (const auto& [path, value] : expected) {
-      const auto own = found.find(path);
-      if (own == found.end()) return std::nullopt;
-      if (own->second == value || varying_.contains(path)) continue;
+      const auto found_field = found.find(path);
+      if (found_field == found.end()) return std::nullopt;
+      if (found_field->second == value || varying_.contains(path)) continue;
       const std::optional<long double> right = number_in(value.text);
-      const std::optional<long double> wrong = number_in(own->second.text);
+      const std::optional<long double> wrong = number_in(found_field->second.text);
       if (!right || !wrong) return std::nullopt;
       deviations[path] = *wrong - *right;
     }
@@ -139,9 +139,10 @@ class ConsequenceReview {
   KeyDrift drift_within(const DamagedResult& result) {
     KeyDrift drift;
     for (const size_t input : result.inputs)
-      if (const auto own = by_input_.find(input); own != by_input_.end())
-        for (const size_t origin : own->second)
-          if (origins_.results[origin].output == origins_.results[own->second.front()].output) add_input(origin, drift);
+      if (const auto input_origins = by_input_.find(input); input_origins != by_input_.end())
+        for (const size_t origin : input_origins->second)
+          if (origins_.results[origin].output == origins_.results[input_origins->second.front()].output)
+            add_input(origin, drift);
     return drift;
   }
 

@@ -11,11 +11,11 @@
 namespace wavetank::real {
 
 Fields OutputContract::key_of(const Fields& fields) const {
-  Fields own;
+  Fields selected;
   for (const std::string& name : key)
     for (auto field = fields.lower_bound(name); field != fields.end() && field->first.starts_with(name); ++field)
-      if (field->first == name || is_within(column_of(field->first), name)) own.insert(*field);
-  return own;
+      if (field->first == name || is_within(column_of(field->first), name)) selected.insert(*field);
+  return selected;
 }
 
 std::map<Fields, const Row*> OutputContract::last_of_keys(const std::vector<Row>& rows) const {
@@ -35,7 +35,7 @@ std::vector<Row> OutputContract::rows_that_count(std::vector<Row> rows) const {
   std::erase_if(rows, [](const Row& row) { return !row.record->current; });
   if (mode == Mode::kEvents) return rows;
   std::vector<Row> last;
-  for (const auto& [own, row] : last_of_keys(rows))
+  for (const auto& [row_key, row] : last_of_keys(rows))
     if (!row->deletes || mode == Mode::kOneForEach) last.push_back(*row);
   return last;
 }
@@ -61,9 +61,10 @@ std::vector<size_t> OutputContract::inputs_of(const Fields& fields, const InputI
       const auto origin = identifying.find(name);
       if (name == kKeyField ? numbers : origin == identifying.end() || number_in(value.text).has_value() != numbers)
         continue;
-      const std::set<size_t> own = input.records_with(origin == identifying.end() ? "" : origin->second, value.text);
-      if (inputs.empty()) inputs = own;
-      if (!own.empty()) std::erase_if(inputs, [&](size_t index) { return !own.contains(index); });
+      const std::set<size_t> matching =
+          input.records_with(origin == identifying.end() ? "" : origin->second, value.text);
+      if (inputs.empty()) inputs = matching;
+      if (!matching.empty()) std::erase_if(inputs, [&](size_t index) { return !matching.contains(index); });
     }
     if (!inputs.empty()) break;
   }

@@ -56,7 +56,7 @@ std::string settings_comment(std::string_view title, const std::vector<scenarios
   for (const scenarios::ContractTerm& term : terms) values[term.key].push_back(term.value);
   std::vector<std::string> settings;
   settings.reserve(values.size());
-  for (auto& [key, own] : values) settings.push_back(setting_text(key, std::move(own)));
+  for (auto& [key, key_values] : values) settings.push_back(setting_text(key, std::move(key_values)));
   return fmt::format("{}: {}", title, fmt::join(settings, ", "));
 }
 

@@ -56,14 +56,14 @@ void FailedRequests::find_partners() {
   for (const auto& [text, all] : holders) {
     std::map<std::set<std::string_view>, size_t> counts;
     for (const size_t index : all) ++counts[kinds[index]];
-    for (const size_t own : all) {
-      if (without_effect_.contains(own)) followers_.insert(all.upper_bound(own), all.end());
-      if (counts.size() == 1 || !failed_.contains(own)) continue;
-      const bool is_id = counts[kinds[own]] == 1;
+    for (const size_t request_index : all) {
+      if (without_effect_.contains(request_index)) followers_.insert(all.upper_bound(request_index), all.end());
+      if (counts.size() == 1 || !failed_.contains(request_index)) continue;
+      const bool is_id = counts[kinds[request_index]] == 1;
       for (const size_t other : all) {
-        if (kinds[other] == kinds[own] || (!is_id && counts[kinds[other]] > 1)) continue;
+        if (kinds[other] == kinds[request_index] || (!is_id && counts[kinds[other]] > 1)) continue;
         partners_.insert(other);
-        if (is_id && other > own && without_effect_.contains(own)) dependants_.insert(other);
+        if (is_id && other > request_index && without_effect_.contains(request_index)) dependants_.insert(other);
       }
     }
   }
@@ -83,12 +83,15 @@ bool FailedRequests::is_repetition(size_t one, size_t other) const {
 void FailedRequests::find_successors(const std::set<size_t>& incomplete) {
   std::map<std::string_view, std::vector<size_t>> holders;  // among the failed requests and their successors
   std::set<size_t> successors;
-  for (size_t own = 0; own < contents_.size(); ++own) {
-    const auto may_need = [&](size_t earlier) { return successors.contains(earlier) || !is_repetition(earlier, own); };
-    for (const auto& [column, text] : contents_[own])
-      if (incomplete.contains(own) && std::ranges::any_of(holders[text], may_need)) successors.insert(own);
-    if (!successors.contains(own) && !failed_.contains(own)) continue;
-    for (const auto& [column, text] : contents_[own]) holders[text].push_back(own);
+  for (size_t request_index = 0; request_index < contents_.size(); ++request_index) {
+    const auto may_need = [&](size_t earlier) {
+      return successors.contains(earlier) || !is_repetition(earlier, request_index);
+    };
+    for (const auto& [column, text] : contents_[request_index])
+      if (incomplete.contains(request_index) && std::ranges::any_of(holders[text], may_need))
+        successors.insert(request_index);
+    if (!successors.contains(request_index) && !failed_.contains(request_index)) continue;
+    for (const auto& [column, text] : contents_[request_index]) holders[text].push_back(request_index);
   }
   partners_.merge(successors);
 }
@@ -163,10 +166,10 @@ bool FailedRequests::may_explain(const JudgedOutput& output, const Differences& 
 
 void FailedRequests::weigh(const JudgedOutput& output, const OutputComparison& found, Ruling& ruling) const {
   if (failed_.empty() || ruling.weight == Ruling::Weight::kDoubt) return;
-  const Differences* const own = ruling.differences;
-  const bool of_values = own == &found.lower || own == &found.higher || own == &found.impossible ||
-                         own == &found.shifted || own == &found.changed || own == &found.unexpected;
-  if (!of_values && !(own == &found.lost && (!found.unexpected.empty() || may_explain(output, found.lost)))) return;
+  const Differences* const ruled = ruling.differences;
+  const bool of_values = ruled == &found.lower || ruled == &found.higher || ruled == &found.impossible ||
+                         ruled == &found.shifted || ruled == &found.changed || ruled == &found.unexpected;
+  if (!of_values && !(ruled == &found.lost && (!found.unexpected.empty() || may_explain(output, found.lost)))) return;
   ruling.weight = Ruling::Weight::kDoubt;
   ruling.doubt = "which may depend on a request that failed or timed out";
 }

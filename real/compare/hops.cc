@@ -29,25 +29,26 @@ struct TracedHop {
 
 /// The id is the field that names an input record most often, and of equal ones, the one that has kept its name. A
 /// plain number under another name is left out, because it may be a serial number.
-TracedHop trace_hop(const Stream& own, const Stream& reference, const Record& record, const InputIndex& input) {
-  const RecordDecoder decoder({&reference, &own}, record.header);
+TracedHop trace_hop(const Stream& observed, const Stream& reference, const Record& record, const InputIndex& input) {
+  const RecordDecoder decoder({&reference, &observed}, record.header);
   std::map<std::pair<std::string, std::string>, TracedHop> candidates;  // by field and input column
   const auto keeps_name = [](const std::string& field, const std::string& column) {
     return field.ends_with(column.substr(column.rfind('.') + 1));
   };
-  for (const Stream* stream : {&own, &reference})
+  for (const Stream* stream : {&observed, &reference})
     for (const StoredRecord& each : stream->records)
       for (const auto& [path, value] : decoder.decode(each))
         for (const auto& [column, values] : input.values())
           if (const std::optional<size_t> index = input.record_with(column, value.text);
               index && (keeps_name(path, column) || !number_in(value.text))) {
             TracedHop& hop = candidates[{column_of(path), column}];
-            (stream == &own ? hop.found : hop.expected).emplace(*index, &each);
+            (stream == &observed ? hop.found : hop.expected).emplace(*index, &each);
           }
   const auto best = std::ranges::max_element(candidates, {}, [&](const auto& entry) {
     return std::pair(entry.second.found.size(), keeps_name(entry.first.first, entry.first.second));
   });
-  return best != candidates.end() && best->second.found.size() * 2 >= own.records.size() ? best->second : TracedHop();
+  return best != candidates.end() && best->second.found.size() * 2 >= observed.records.size() ? best->second
+                                                                                              : TracedHop();
 }
 
 enum class Passage : uint8_t { kBypassed, kIntact, kUnknown, kCopied, kMissing };  // from best to worst
@@ -81,10 +82,11 @@ Flow::Names touched_programs(const Record& record) {
 struct TracedPipeline {
   TracedPipeline(const Record& record, Flow flow) : record(record), flow(std::move(flow)) {
     const InputIndex input(record);
-    for (const Stream& own : record.hops)
+    for (const Stream& observed : record.hops)
       for (const Stream& reference : record.hops)
-        if (own.reference == 0 && reference.reference != 0 && own.name == reference.name && own.unreadable.empty())
-          hops[own.name] = trace_hop(own, reference, record, input);
+        if (observed.reference == 0 && reference.reference != 0 && observed.name == reference.name &&
+            observed.unreadable.empty())
+          hops[observed.name] = trace_hop(observed, reference, record, input);
   }
 
   const Record& record;
@@ -137,7 +139,7 @@ class HopSearch {
         if (passage == Passage::kIntact) sources_.insert(topic);
         if (passage == Passage::kUnknown) open.insert(open.end(), earlier.begin(), earlier.end());
       }
-      for (const auto& [other, own] : flow_.programs)
+      for (const auto& [other, other_links] : flow_.programs)
         if (may_feed(other, program)) open.push_back(other);
     }
   }
@@ -152,11 +154,12 @@ class HopSearch {
 
   /// A program without a topic to read gets its work through a store. Any program can get it by a call.
   bool may_feed(const std::string& other, const std::string& program) const {
-    const Flow::Links& own = flow_.programs.at(program);
+    const Flow::Links& program_links = flow_.programs.at(program);
     const Flow::Names& calls = flow_.programs.at(other).calls;
     return !flow_.hops_before(other).contains(target_) &&
            (calls.contains(program) ||
-            (own.reads.empty() && (own.calls.empty() || std::ranges::find_first_of(calls, own.calls) != calls.end())));
+            (program_links.reads.empty() &&
+             (program_links.calls.empty() || std::ranges::find_first_of(calls, program_links.calls) != calls.end())));
   }
 
   Passage passage_through(const std::string& topic) const {
@@ -229,7 +232,7 @@ class HopStage {
     }
     take_as_output(places);
     std::vector<scenarios::FailureCause> known = explain_within(origins);
-    for (size_t i = 0; i < known.size(); ++i) tell_sequel(origins[i].kind, name_hop(known[i]));
+    for (size_t i = 0; i < known.size(); ++i) describe_sequel(origins[i].kind, name_hop(known[i]));
     std::vector<scenarios::FailureCause> causes;
     for (size_t i = 0; i < damaged.size(); ++i) {
       const size_t origin = first_origins[i];
@@ -291,7 +294,7 @@ class HopStage {
     return cause;
   }
 
-  void tell_sequel(DamagedResult::Kind kind, scenarios::FailureCause& cause) const {
+  void describe_sequel(DamagedResult::Kind kind, scenarios::FailureCause& cause) const {
     if (kind == DamagedResult::Kind::kLost) {
       cause.story += fmt::format(" The record never reached {}, so {} lacks it too.", hop_.target, hop_.output);
       return;
@@ -323,10 +326,10 @@ std::vector<scenarios::FailureCause> causes_in_pipeline(const ApplicationSpec& s
     groups[hop].push_back(i);
   }
   for (const auto& [hop, members] : groups) {
-    std::vector<DamagedResult> own;
-    for (const size_t member : members) own.push_back(damaged[member]);
+    std::vector<DamagedResult> member_results;
+    for (const size_t member : members) member_results.push_back(damaged[member]);
     std::vector<scenarios::FailureCause> found =
-        hop ? HopStage(pipeline, *hop, results).explain(own) : explain_each(calls, own, results);
+        hop ? HopStage(pipeline, *hop, results).explain(member_results) : explain_each(calls, member_results, results);
     for (size_t i = 0; i < members.size(); ++i) causes[members[i]] = std::move(found[i]);
   }
   return causes;
@@ -335,9 +338,10 @@ std::vector<scenarios::FailureCause> causes_in_pipeline(const ApplicationSpec& s
 }  // namespace
 
 Flow::Names possible_writers(const ApplicationSpec& spec, const Flow& flow, const std::string& output) {
-  const OutputSpec own = spec.output(output);
-  Flow::Names writers = flow.with(spec.is_topic(own) ? &Flow::Links::writes : &Flow::Links::calls, output);
-  const std::string address = fmt::format("{} {} {} ", own.database, own.service, fmt::join(own.command, " "));
+  const OutputSpec output_spec = spec.output(output);
+  Flow::Names writers = flow.with(spec.is_topic(output_spec) ? &Flow::Links::writes : &Flow::Links::calls, output);
+  const std::string address =
+      fmt::format("{} {} {} ", output_spec.database, output_spec.service, fmt::join(output_spec.command, " "));
   for (const ServiceSpec& service : spec.services)
     for (const std::string& word : {" " + service.name + " ", "@" + service.name + "/",
                                     fmt::format(":{}/", service.port), fmt::format(" {} ", service.port)})
@@ -349,7 +353,7 @@ Flow::Names possible_writers(const ApplicationSpec& spec, const Flow& flow, cons
   Flow::Names all;
   for (const auto& [program, links] : flow.programs) {
     all.insert(program);
-    if (one_store && !links.reads.empty() && links.writes.empty() && (own.file.empty() || links.calls.empty()))
+    if (one_store && !links.reads.empty() && links.writes.empty() && (output_spec.file.empty() || links.calls.empty()))
       writers.insert(program);
   }
   return writers.empty() ? all : writers;

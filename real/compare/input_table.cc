@@ -41,13 +41,13 @@ const std::vector<InputTable::Numbers>& InputTable::numbers() {
   if (numbers_) return *numbers_;
   std::vector<Numbers>& all = numbers_.emplace();
   for (const auto& [column, values] : input_.values()) {
-    Numbers own;
+    Numbers column_numbers;
     for (const auto& [text, record] : values)
       if (const std::optional<long double> number = number_in(text)) {
-        own.resize(input_.size());
-        own[record].push_back(*number);
+        column_numbers.resize(input_.size());
+        column_numbers[record].push_back(*number);
       }
-    if (!own.empty()) all.push_back(std::move(own));
+    if (!column_numbers.empty()) all.push_back(std::move(column_numbers));
   }
   return all;
 }

@@ -13,7 +13,8 @@ OutputReview::OutputReview(const ApplicationSpec& spec, const Record& record) : 
   for (const Stream& stream : record.streams)
     if (stream.kind != Stream::Kind::kInput) names.emplace(stream.name, stream.kind);
   for (const auto& [name, kind] : names)
-    if (const OutputSpec own = spec.output(name); own.guarantee != "none") add(own, kind, record);
+    if (const OutputSpec output_spec = spec.output(name); output_spec.guarantee != "none")
+      add(output_spec, kind, record);
   for (JudgedOutput& output : outputs_) {
     output.dead_letters = output.spec.dead_letters.value_or(takes_dead_letters(output));
     if (!output.dead_letters || output.spec.updates.has_value()) continue;
@@ -38,7 +39,7 @@ void OutputReview::add(const OutputSpec& stated, Stream::Kind kind, const Record
 JudgedOutput OutputReview::read(const OutputSpec& stated, const std::array<const Stream*, 3>& streams) const {
   JudgedOutput output{stated,      stated,      *streams[0],
                       *streams[1], *streams[2], learn_reference({*streams[1], *streams[2], input_, header_}, stated)};
-  output.effects = output.reference.reader.read(output.own);
+  output.effects = output.reference.reader.read(output.observed);
   const std::vector<Row>& rows = output.reference.all;
   const auto keyless = std::ranges::count(rows, std::string(), &Row::idempotency_key);
   if (stated.guarantee != "auto") {
@@ -55,13 +56,13 @@ JudgedOutput OutputReview::read(const OutputSpec& stated, const std::array<const
 }
 
 JudgedOutput OutputReview::read_as(const JudgedOutput& output, const OutputSpec& stated) const {
-  JudgedOutput other = read(stated, {&output.own, &output.without_faults, &output.second_without_faults});
+  JudgedOutput other = read(stated, {&output.observed, &output.without_faults, &output.second_without_faults});
   other.has_reference = output.has_reference;
   return other;
 }
 
 bool OutputReview::takes_dead_letters(const JudgedOutput& output) const {
-  if (output.own.kind != Stream::Kind::kTopic || !names_dead_letters(output.spec.name)) return false;
+  if (output.observed.kind != Stream::Kind::kTopic || !names_dead_letters(output.spec.name)) return false;
   const std::vector<Row>& rows = output.reference.all;
   const auto has_results = [](const JudgedOutput& other) {
     return !names_dead_letters(other.spec.name) && !other.reference.all.empty();
@@ -82,10 +83,10 @@ std::set<size_t> OutputReview::inputs_without_result() const {
     const auto cause = [&](const Row& row) {
       return output.reference.contract.cause_of(row.fields, input_).value_or(SIZE_MAX);
     };
-    std::set<size_t> own;
-    for (const Row& row : output.reference.all) own.insert(cause(row));
-    for (const Row& row : output.effects.rows) own.erase(cause(row));
-    all.merge(own);
+    std::set<size_t> missing_causes;
+    for (const Row& row : output.reference.all) missing_causes.insert(cause(row));
+    for (const Row& row : output.effects.rows) missing_causes.erase(cause(row));
+    all.merge(missing_causes);
   }
   all.erase(SIZE_MAX);
   return all;
@@ -117,7 +118,7 @@ DeadLetters OutputReview::dead_letters() const {
   std::optional<std::set<size_t>> incomplete;
   for (const JudgedOutput& output : outputs_) {
     if (!output.dead_letters &&
-        (output.spec.dead_letters == false || output.own.kind != Stream::Kind::kTopic || outputs_.size() == 1 ||
+        (output.spec.dead_letters == false || output.observed.kind != Stream::Kind::kTopic || outputs_.size() == 1 ||
          output.effects.rows.size() <= output.reference.all.size() || !output.reference.doubt.empty()))
       continue;
     std::vector<std::optional<size_t>> sources = further_sources(output);

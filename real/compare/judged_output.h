@@ -14,11 +14,11 @@ namespace wavetank::real {
 struct JudgedOutput {
   OutputSpec stated;
   OutputSpec spec;  ///< as `stated`, but `guarantee` is "auto" only if just some calls have idempotency keys
-  const Stream& own;
+  const Stream& observed;
   const Stream& without_faults;
   const Stream& second_without_faults;
   Reference reference;
-  Effects effects = {};        ///< of `own`
+  Effects effects = {};        ///< of `observed`
   bool has_reference = false;  ///< it had results, or existed, in a run without faults
   bool dead_letters = false;   ///< stated, or by its name and its content
   TermSource guarantee_source = TermSource::kDefault;

@@ -17,8 +17,8 @@ NumberTrend number_trend(const std::string& column, std::span<const std::vector<
     for (const Row& row : rows) {
       const std::optional<long double> number = number_at(row, column);
       if (!number) continue;
-      const Fields& own = *series.insert(series_of(row)).first;
-      const std::optional<long double> before = std::exchange(latest[{row.record->partition, own}], number);
+      const Fields& row_series = *series.insert(series_of(row)).first;
+      const std::optional<long double> before = std::exchange(latest[{row.record->partition, row_series}], number);
       const long double step = *number - before.value_or(0);
       trend.counts &= step == 1;
       trend.whole &= *number == std::floor(*number);

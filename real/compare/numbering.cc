@@ -43,9 +43,10 @@ class NumberingGuess {
 
  private:
   bool is_only_copy(const std::string& column) const {
-    const auto own = contract_.identifying.find(column);
-    const auto has_same_origin = [&](const auto& each) { return each.second == own->second; };
-    return own != contract_.identifying.end() && std::ranges::count_if(contract_.identifying, has_same_origin) == 1;
+    const auto column_origin = contract_.identifying.find(column);
+    const auto has_same_origin = [&](const auto& each) { return each.second == column_origin->second; };
+    return column_origin != contract_.identifying.end() &&
+           std::ranges::count_if(contract_.identifying, has_same_origin) == 1;
   }
 
   /// Whether the results differ from each other without the column.

@@ -58,8 +58,8 @@ bool has_only_losses(const FirstReading& first) {
 
 std::string doubt_of_other_readings(const FirstReading& first, const OutputReview& review) {
   using Weight = Ruling::Weight;
-  const Weight own = worst_weight(first.rulings);
-  if (own == Weight::kDoubt || first.output.dead_letters) return {};
+  const Weight first_weight = worst_weight(first.rulings);
+  if (first_weight == Weight::kDoubt || first.output.dead_letters) return {};
   for (const OtherReading& reading : readings_of(first)) {
     const JudgedOutput other = review.read_as(first.output, reading.spec);
     if (!other.reference.doubt.empty()) continue;
@@ -67,8 +67,9 @@ std::string doubt_of_other_readings(const FirstReading& first, const OutputRevie
         compare_output(other.reference.contract,
                        {first.requests.expected_of(other), other.effects, first.letters.inputs}, review.input());
     Weight weight = worst_weight(rulings_on(other, found, first.letters, first.caught_up));
-    if (own == Weight::kViolation && weight == Weight::kDoubt && has_only_losses(first)) weight = Weight::kViolation;
-    if ((weight == Weight::kViolation) != (own == Weight::kViolation)) return reading.doubt;
+    if (first_weight == Weight::kViolation && weight == Weight::kDoubt && has_only_losses(first))
+      weight = Weight::kViolation;
+    if ((weight == Weight::kViolation) != (first_weight == Weight::kViolation)) return reading.doubt;
   }
   return {};
 }

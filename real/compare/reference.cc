@@ -19,10 +19,10 @@ uint64_t count_alike(const std::vector<Fields>& sorted) {
 bool has_distinct_integers(const std::string& field, const std::vector<Row>& rows) {
   std::set<std::string_view> seen;
   return std::ranges::all_of(rows, [&](const Row& row) {
-    const auto own = row.fields.find(field);
-    return own != row.fields.end() && !own->second.text.empty() &&
-           own->second.text.find_first_not_of("0123456789") == std::string::npos &&
-           seen.insert(own->second.text).second;
+    const auto row_field = row.fields.find(field);
+    return row_field != row.fields.end() && !row_field->second.text.empty() &&
+           row_field->second.text.find_first_not_of("0123456789") == std::string::npos &&
+           seen.insert(row_field->second.text).second;
   });
 }
 

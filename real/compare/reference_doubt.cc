@@ -77,15 +77,15 @@ std::string clock_window_doubt(const Reference& reference, bool agree, const Inp
 }
 
 std::vector<std::string> differing_columns(const std::vector<Row>& first, const std::vector<Row>& second) {
-  auto own = column_texts(first);
+  auto first_texts = column_texts(first);
   auto others = column_texts(second);
-  for (const auto& [name, texts] : others) own.try_emplace(name);
+  for (const auto& [name, texts] : others) first_texts.try_emplace(name);
   std::vector<std::string> columns;
-  for (const auto& [name, texts] : own)
+  for (const auto& [name, texts] : first_texts)
     if (texts != others[name]) columns.push_back("`" + name + "`");
   if (!columns.empty()) return columns;
   // The same values belong to other rows, as a running count over several partitions does.
-  for (const auto& [name, texts] : own)
+  for (const auto& [name, texts] : first_texts)
     if (sorted_fields(first, name) == sorted_fields(second, name)) columns.push_back("`" + name + "`");
   return columns;
 }

@@ -148,8 +148,9 @@ class ReferenceLearner {
           values[row.fields.contains(kKeyField) ? row.fields.at(kKeyField).text : ""].insert(field->second.text);
       return values;
     };
-    const auto own = by_key(first_);
-    return own == by_key(second_) && std::ranges::any_of(own, [](const auto& each) { return each.second.size() > 1; });
+    const auto first_by_key = by_key(first_);
+    return first_by_key == by_key(second_) &&
+           std::ranges::any_of(first_by_key, [](const auto& each) { return each.second.size() > 1; });
   }
 
   void find_windows() {
@@ -239,9 +240,9 @@ class ReferenceLearner {
     for (const InputTable::Numbers& numbers : table_.numbers()) {
       long double sum = 0;
       bool negative = false;
-      for (const std::vector<long double>& own : numbers) {
-        sum = std::accumulate(own.begin(), own.end(), sum);
-        negative |= std::ranges::any_of(own, [](long double number) { return number < 0; });
+      for (const std::vector<long double>& record_numbers : numbers) {
+        sum = std::accumulate(record_numbers.begin(), record_numbers.end(), sum);
+        negative |= std::ranges::any_of(record_numbers, [](long double number) { return number < 0; });
       }
       if (std::abs(sum - total) <= 1e-12L * std::abs(sum)) return negative ? ColumnRole::kAverage : ColumnRole::kSum;
     }

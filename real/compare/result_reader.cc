@@ -91,16 +91,16 @@ void ResultReader::learn_masks(const std::map<std::string, ColumnValues>& column
   };
   for (const auto& [column, values] : columns) {
     if (is_stated(column) || column == key_field_ || values.first.empty() || values.second.empty()) continue;
-    ColumnMask own(values, runs.input, runs.header);
-    if (own.may_follow_clock()) clock_columns_.insert(column);
-    if (own.has_times())
+    ColumnMask column_mask(values, runs.input, runs.header);
+    if (column_mask.may_follow_clock()) clock_columns_.insert(column);
+    if (column_mask.has_times())
       for (const std::string& name : fraction_columns(column))
         if (const auto fraction = columns.find(name);
             fraction != columns.end() && !is_stated(name) && fraction->second.first != fraction->second.second &&
             std::ranges::any_of(fraction->second.first,
                                 [](const std::string& text) { return number_in(text).value_or(0) >= 1e6; }))
           left_out_[name] = "a timestamp";
-    if (!own.reason().empty()) masks_.emplace(column, std::move(own));
+    if (!column_mask.reason().empty()) masks_.emplace(column, std::move(column_mask));
   }
 }
 
@@ -136,15 +136,16 @@ bool ResultReader::is_left_out(const std::string& column) const {
 }
 
 bool ResultReader::omits(const std::string& column) const {
-  const auto own = masks_.find(column);
-  return is_left_out(column) || (own != masks_.end() && !own->second.is_partial());
+  const auto column_mask = masks_.find(column);
+  return is_left_out(column) || (column_mask != masks_.end() && !column_mask->second.is_partial());
 }
 
 void ResultReader::mask(Fields& fields) const {
   for (auto field = fields.begin(); field != fields.end();) {
     const std::string column = column_of(field->first);
-    if (const auto own = masks_.find(column); own != masks_.end() && field->second.type != FieldValue::Type::kBytes)
-      field->second.text = own->second.apply(field->second.text);
+    if (const auto column_mask = masks_.find(column);
+        column_mask != masks_.end() && field->second.type != FieldValue::Type::kBytes)
+      field->second.text = column_mask->second.apply(field->second.text);
     field = is_left_out(column) ? fields.erase(field) : std::next(field);
   }
 }
@@ -193,9 +194,9 @@ Effects ResultReader::read(const Stream& stream) const {
 
 std::vector<std::string> ResultReader::omissions() const {
   std::vector<std::string> all;
-  for (const auto& [column, own] : masks_)
-    all.push_back(own.is_partial() ? fmt::format("{} in `{}`", own.reason(), column)
-                                   : fmt::format("`{}` ({})", column, own.reason()));
+  for (const auto& [column, column_mask] : masks_)
+    all.push_back(column_mask.is_partial() ? fmt::format("{} in `{}`", column_mask.reason(), column)
+                                           : fmt::format("`{}` ({})", column, column_mask.reason()));
   for (const auto& [column, reason] : left_out_) all.push_back(fmt::format("`{}` ({})", column, reason));
   for (const std::string& label : batching_.labels) all.push_back(fmt::format("`{}` (the label of a batch)", label));
   return all;

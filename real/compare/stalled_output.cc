@@ -11,7 +11,7 @@ namespace wavetank::real {
 namespace {
 
 /// By every group that reads its partition.
-bool is_committed_everywhere(const InputEntry& input, const Survey& survey) {
+bool is_committed_everywhere(const InputEntry& input, const ProgressSurvey& survey) {
   bool committed = false;
   for (const GroupOffset& each : survey.offsets) {
     if (each.partition != TopicPartition{input.topic, input.partition}) continue;

@@ -16,11 +16,12 @@ std::vector<TracedResult> traced_results(const JudgedOutput& output, const Input
     if (!cause || !row.record->current || usual_copies[row.fields] > 1) continue;
     uint64_t content = 0;
     for (const auto& [path, value] : row.fields) content = mix64(content + hash_name(path)) + hash_name(value.text);
-    results.push_back({{output.own.name, output.own.kind == Stream::Kind::kTopic ? row.record->partition : -1},
-                       row.record->offset,
-                       *cause,
-                       content,
-                       row.record->key.has_value()});
+    results.push_back(
+        {{output.observed.name, output.observed.kind == Stream::Kind::kTopic ? row.record->partition : -1},
+         row.record->offset,
+         *cause,
+         content,
+         row.record->key.has_value()});
   }
   return results;
 }

@@ -44,10 +44,10 @@ class Verdicts {
         run_(run) {}
 
   void add(const JudgedOutput& output) {
-    run_.counts.output_records += std::ranges::count(output.own.records, true, &StoredRecord::current);
+    run_.counts.output_records += std::ranges::count(output.observed.records, true, &StoredRecord::current);
     if (run_.real) std::ranges::move(contract_terms(output, input_), std::back_inserter(run_.real->contract));
     if (!output.has_reference) {
-      if (!output.dead_letters && !output.own.records.empty()) unknown_topics_.push_back(output.spec.name);
+      if (!output.dead_letters && !output.observed.records.empty()) unknown_topics_.push_back(output.spec.name);
       return;
     }
     const OutputComparison found = compare_output(
@@ -98,9 +98,9 @@ class Verdicts {
   void add_finding(const JudgedOutput& output, const OutputComparison& found) {
     Finding& finding = finding_of(output.exactly_once());
     const std::string& name = output.spec.name;
-    SelfTestResult self_test = output.own.unreadable.empty()
+    SelfTestResult self_test = output.observed.unreadable.empty()
                                    ? run_self_test(output, input_)
-                                   : SelfTestResult{"", "it could not be read: " + output.own.unreadable};
+                                   : SelfTestResult{"", "it could not be read: " + output.observed.unreadable};
     if (self_test.blind_spot.empty()) self_test.blind_spot = requests_.doubt_about(output);
     if (self_test.complete)
       finding.sentence += fmt::format(" (Self-test of {}: {}.)", name, self_test.line);
@@ -109,7 +109,7 @@ class Verdicts {
     if (!self_test.blind_spot.empty())
       finding.waivers.push_back(fmt::format("{} cannot be judged: {}", name, self_test.blind_spot));
     std::vector<std::string> parts;
-    if (output.reference.doubt.empty() && output.own.unreadable.empty() && !requests_.obscures(output))
+    if (output.reference.doubt.empty() && output.observed.unreadable.empty() && !requests_.obscures(output))
       for (const Ruling& ruling : weighed_rulings(output, found, finding)) {
         parts.push_back(fmt::format("{} {}", ruling.differences->size(), ruling.word));
         apply(ruling, output, finding);
@@ -230,7 +230,7 @@ class Verdicts {
   }
 
   void add_times(const JudgedOutput& output) {
-    OutputTimes times = output_times(output.reference, output.own, output.effects.rows, input_);
+    OutputTimes times = output_times(output.reference, output.observed, output.effects.rows, input_);
     if (times.results.empty()) return;
     if (times.relative)
       run_.caveats.push_back(fmt::format(
@@ -309,7 +309,7 @@ std::vector<std::string> changed_outputs(const ApplicationSpec& spec, const Reco
   const FailedRequests requests(record, review);
   std::vector<std::string> names;
   for (const JudgedOutput& output : review.outputs()) {
-    if (!output.has_reference || !output.own.unreadable.empty() || requests.obscures(output)) continue;
+    if (!output.has_reference || !output.observed.unreadable.empty() || requests.obscures(output)) continue;
     const OutputComparison found =
         compare_output(output.reference.contract, {requests.expected_of(output), output.effects}, review.input());
     const auto is_change = [&](const Ruling& ruling) {

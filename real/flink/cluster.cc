@@ -98,7 +98,7 @@ class FlinkControl final : public Output, private BuiltInServer {
     write(fmt::format("rescale-{}", requested_), std::to_string(parallelism));
   }
 
-  void describe_waiting(Survey& survey) const override {
+  void describe_waiting(ProgressSurvey& survey) const override {
     if (resumed_ == rescales_.size()) return;
     survey.waiting_requests = "the job has not stopped with a savepoint";
     survey.awaited_server = coordinator_;
@@ -236,10 +236,10 @@ void add_flink_roles(const FlinkSpec& spec, const std::string& directory, Setup&
   const auto command = [&](const std::string& process) {
     // ZooKeeper is no part of the job.
     const std::vector<std::string> libraries = process == "zookeeper" ? std::vector<std::string>() : files.libraries;
-    Command own{flink_command(files.flink, process, flink_java_options(spec, process), libraries),
-                python_variables(spec, directory), directory};
-    std::ranges::move(flink_variables(spec, process), std::back_inserter(own.env));
-    return own;
+    Command process_command{flink_command(files.flink, process, flink_java_options(spec, process), libraries),
+                            python_variables(spec, directory), directory};
+    std::ranges::move(flink_variables(spec, process), std::back_inserter(process_command.env));
+    return process_command;
   };
   Command manager = command("jobmanager");
   const std::string job = flink_job_files(spec, directory).front();
@@ -289,8 +289,8 @@ std::unique_ptr<Output> flink_control(Site& site, const FlinkSpec& spec, const f
   return std::make_unique<FlinkControl>(site, spec, plan);
 }
 
-std::vector<std::string> flink_properties_in(const std::string& trouble) {
-  return words_of(trouble.starts_with(kCodeOverrides) ? trouble.substr(kCodeOverrides.size()) : "");
+std::vector<std::string> flink_properties_in(const std::string& problem) {
+  return words_of(problem.starts_with(kCodeOverrides) ? problem.substr(kCodeOverrides.size()) : "");
 }
 
 }  // namespace wavetank::real

@@ -52,8 +52,8 @@ Result<void> check_connector_name(const std::string& name) {
 std::vector<std::vector<MavenPackage>> connector_packages(const std::string& name, const std::string& version) {
   const FlinkRelease& release = *flink_release(version);
   const std::string minor = flink_minor(version);
-  const auto of_flink = [](const char* artifact, std::string_view own) {
-    return MavenPackage{"org.apache.flink", fmt::format("flink-{}", artifact), std::string(own)};
+  const auto of_flink = [](const char* artifact, std::string_view artifact_version) {
+    return MavenPackage{"org.apache.flink", fmt::format("flink-{}", artifact), std::string(artifact_version)};
   };
   // A format works with every patch release of its minor version.
   const std::string any_patch = fmt::format("[{0}.0,{0}.999]", minor);

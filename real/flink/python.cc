@@ -20,8 +20,8 @@ constexpr const char* kLocatePyFlink =
 
 std::string python_of_job(const FlinkSpec& spec, const std::filesystem::path& folder) {
   if (!spec.python.empty()) return mentions(spec.python, "/") ? (folder / spec.python).string() : spec.python;
-  for (const char* own : {".venv/bin/python", "venv/bin/python"})
-    if (std::error_code ignored; std::filesystem::exists(folder / own, ignored)) return folder / own;
+  for (const char* venv_python : {".venv/bin/python", "venv/bin/python"})
+    if (std::error_code ignored; std::filesystem::exists(folder / venv_python, ignored)) return folder / venv_python;
   return "python3";
 }
 

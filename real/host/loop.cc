@@ -149,19 +149,19 @@ void HostLoop::watch(const io::Descriptor& pipe, std::function<void()> readable)
              std::move(readable));
 }
 
-Result<std::unique_ptr<Listener>> HostLoop::listen(const Endpoint& own, Accepted accepted) {
+Result<std::unique_ptr<Listener>> HostLoop::listen(const Endpoint& local, Accepted accepted) {
   Tcp::acceptor acceptor(state_->context);
   SocketError error;
   const auto open = [&] { acceptor.open(Tcp::v4(), error); };
-  own.node == kNoNode ? open() : network_.within(own.node, open);
-  if (!error && own.node == kNoNode) make_transparent(acceptor);
+  local.node == kNoNode ? open() : network_.within(local.node, open);
+  if (!error && local.node == kNoNode) make_transparent(acceptor);
   if (!error) acceptor.set_option(Tcp::acceptor::reuse_address(true), error);
-  if (!error) acceptor.bind(socket_address(own), error);
+  if (!error) acceptor.bind(socket_address(local), error);
   if (!error) acceptor.listen(asio::socket_base::max_listen_connections, error);
   if (error)
     return make_error(ErrorCode::kInvalid,
-                      fmt::format("cannot listen on {}:{}: {}", own.address, own.port, error.message()));
-  return std::make_unique<HostListener>(std::move(acceptor), own.node, std::move(accepted));
+                      fmt::format("cannot listen on {}:{}: {}", local.address, local.port, error.message()));
+  return std::make_unique<HostListener>(std::move(acceptor), local.node, std::move(accepted));
 }
 
 void HostLoop::connect(const Endpoint& server, std::function<void(const SocketPointer&)> connected) {

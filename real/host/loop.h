@@ -22,7 +22,7 @@ class HostLoop final : public Loop, public Sockets {
   int64_t unix_ms() const override;
   void wake() override;
 
-  Result<std::unique_ptr<Listener>> listen(const Endpoint& own, Accepted accepted) override;
+  Result<std::unique_ptr<Listener>> listen(const Endpoint& local, Accepted accepted) override;
   void connect(const Endpoint& server, std::function<void(const SocketPointer&)> connected) override;
 
   /// From now on, calls `readable` whenever `pipe` has bytes.

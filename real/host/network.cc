@@ -39,9 +39,9 @@ void run_iproute(std::string_view tool, const std::string& commands, std::string
 }
 
 io::Descriptor current_namespace() {
-  io::Descriptor own(::open("/proc/thread-self/ns/net", O_RDONLY | O_CLOEXEC));
-  require(static_cast<bool>(own), "open a network namespace");
-  return own;
+  io::Descriptor descriptor(::open("/proc/thread-self/ns/net", O_RDONLY | O_CLOEXEC));
+  require(static_cast<bool>(descriptor), "open a network namespace");
+  return descriptor;
 }
 
 /// The kernel removes an ended run's link in its own time, so the link may or may not be there.
@@ -251,14 +251,14 @@ bool HostNetwork::is_connected(NodeId from, NodeId to) const {
 std::set<uint16_t> HostNetwork::listening_ports(NodeId node) const {
   std::string sockets;
   within(node, [&] { sockets = tcp_sockets(); });
-  const std::string own = fmt::format("{:08X}", ::inet_addr(address_of(node).c_str()));
+  const std::string node_address = fmt::format("{:08X}", ::inet_addr(address_of(node).c_str()));
   std::set<uint16_t> ports;
   for (const std::string& line : lines_of(sockets)) {
     const std::vector<std::string> columns = words_of(line);  // number, local address, peer, state
     if (columns.size() < 4 || columns[3] != "0A") continue;
     const std::string& local = columns[1];
     const std::string address = local.substr(0, local.find(':'));
-    if (address.ends_with(own) || address.find_first_not_of('0') == std::string::npos)
+    if (address.ends_with(node_address) || address.find_first_not_of('0') == std::string::npos)
       ports.insert(static_cast<uint16_t>(std::stoul(local.substr(address.size() + 1), nullptr, 16)));
   }
   return ports;

@@ -155,12 +155,12 @@ std::vector<pid_t> HostProcess::processes() const {
   std::vector<pid_t> found;
   if (session_ == 0) return found;
   if (pid_ != 0) found.push_back(pid_);
-  struct stat own {};
-  const bool has_namespace = ::fstat(network_.namespace_of(node_), &own) == 0;
+  struct stat node_namespace {};
+  const bool has_namespace = ::fstat(network_.namespace_of(node_), &node_namespace) == 0;
   for (const ProcessEntry& each : descendants_of(::getppid())) {
     struct stat other {};
     const bool belongs = has_namespace ? ::stat(fmt::format("/proc/{}/ns/net", each.pid).c_str(), &other) == 0 &&
-                                             other.st_ino == own.st_ino
+                                             other.st_ino == node_namespace.st_ino
                                        : each.session == session_ || std::ranges::count(found, each.parent) != 0;
     if (belongs && each.pid != pid_ && each.pid != ::getpid()) found.push_back(each.pid);
   }

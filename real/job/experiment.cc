@@ -152,11 +152,11 @@ class JobExperiment final : public Experiment {
     const std::string id = output_id_field(scenario());
     SinkTimes times;
     for (const std::string& sink : output_topics(Activity(record.header))) {
-      std::vector<ResultTimes>& own = times[sink];
+      std::vector<ResultTimes>& sink_times = times[sink];
       for (const std::string_view name : {std::string_view(sink), kExternalOutput})
-        if (const Stream* const stream = record.stream(name, false); stream != nullptr && own.empty())
-          own = result_times(*stream, record.input, id);
-      if (!own.empty()) continue;
+        if (const Stream* const stream = record.stream(name, false); stream != nullptr && sink_times.empty())
+          sink_times = result_times(*stream, record.input, id);
+      if (!sink_times.empty()) continue;
       if (const Stream* const stream = record.stream(sink, false); stream != nullptr && !stream->unreadable.empty())
         return {};
       run.caveats.push_back(

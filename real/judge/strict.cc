@@ -36,12 +36,12 @@ constexpr StrictCheck kOrderCheck{
 
 std::string witness_of(const ResultPair& pair, const Record& record) {
   const std::string output = partition_name(pair.second.output);
-  const std::string own = place_text(record.input[pair.second.input]);
+  const std::string input_place = place_text(record.input[pair.second.input]);
   if (pair.first.input == pair.second.input)
-    return fmt::format("{} has the result of {} at offsets {} and {}", output, own, pair.first.offset,
+    return fmt::format("{} has the result of {} at offsets {} and {}", output, input_place, pair.first.offset,
                        pair.second.offset);
-  return fmt::format("{} has the result of {} at offset {}, after that of offset {}", output, own, pair.second.offset,
-                     record.input[pair.first.input].offset);
+  return fmt::format("{} has the result of {} at offset {}, after that of offset {}", output, input_place,
+                     pair.second.offset, record.input[pair.first.input].offset);
 }
 
 /// Returns the violations.
@@ -164,11 +164,11 @@ StrictOutputs strict_outputs(const Record& fault_free, const OutputJudgement& ou
   }
   StrictOutputs strict;
   const Flow flow = flow_of(fault_free);
-  for (const auto& [topic, own] : partitions) {
+  for (const auto& [topic, topic_partitions] : partitions) {
     // An earlier program may repeat a record, and the partitions in between may overtake each other.
     if (!flow.is_fed_through(topic, {})) continue;
     strict.without_duplicates.push_back(topic);
-    if (own.size() == 1 || !keyless.contains(topic)) strict.ordered.push_back(topic);
+    if (topic_partitions.size() == 1 || !keyless.contains(topic)) strict.ordered.push_back(topic);
   }
   for (const ResultPair& pair : reorderings_among(output.results, fault_free))
     std::erase(strict.ordered, pair.second.output.topic);

@@ -152,7 +152,7 @@ std::vector<scenarios::ClientFact> message_headers(const rd_kafka_message_t* mes
 /// Only an entry that finds the queue empty wakes the loop, so a reader that leaves entries must wake it again.
 rd_kafka_queue_t* waking(Loop& loop, rd_kafka_queue_t* queue) {
   rd_kafka_queue_cb_event_enable(
-      queue, [](rd_kafka_t*, void* own) { static_cast<Loop*>(own)->wake(); }, &loop);
+      queue, [](rd_kafka_t*, void* opaque_loop) { static_cast<Loop*>(opaque_loop)->wake(); }, &loop);
   return queue;
 }
 
@@ -163,11 +163,11 @@ class KafkaAdmin final : public Admin {
   size_t live_brokers() override;
   std::string create_topic(const TopicSetup& topic) override;
   NodeId leader(const std::vector<TopicPartition>& partitions) override;
-  Survey complete(Survey survey, const std::set<std::string>& groups, uint32_t min_in_sync) override;
+  ProgressSurvey complete(ProgressSurvey survey, const std::set<std::string>& groups, uint32_t min_in_sync) override;
   Stream read_topic(Stream stream) override;
 
  private:
-  void add_offsets(Survey& survey, const std::string& group);
+  void add_offsets(ProgressSurvey& survey, const std::string& group);
 
   std::string servers_;
   rd_kafka_t* uncommitted_;
@@ -210,7 +210,7 @@ NodeId KafkaAdmin::leader(const std::vector<TopicPartition>& partitions) {
   return kNoNode;
 }
 
-void KafkaAdmin::add_offsets(Survey& survey, const std::string& group) {
+void KafkaAdmin::add_offsets(ProgressSurvey& survey, const std::string& group) {
   rd_kafka_t*& client = groups_[group];
   if (client == nullptr)
     client = make_kafka_client(
@@ -226,7 +226,7 @@ void KafkaAdmin::add_offsets(Survey& survey, const std::string& group) {
 }
 
 /// The offsets come first: a transaction that commits them in between then shows as unread output, and not the reverse.
-Survey KafkaAdmin::complete(Survey survey, const std::set<std::string>& groups, uint32_t min_in_sync) {
+ProgressSurvey KafkaAdmin::complete(ProgressSurvey survey, const std::set<std::string>& groups, uint32_t min_in_sync) {
   const auto metadata = cluster_metadata(uncommitted_);
   survey.outage = outage_of(metadata.get(), min_in_sync);
   if (metadata) survey.unreplicated = unreplicated_topics(*metadata);

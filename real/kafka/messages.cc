@@ -86,10 +86,10 @@ void blank_out(WireValue& value) {
 /// Returns whether some struct has taken the error.
 bool write_error(WireValue& owner, int16_t code, bool per_partition) {
   const bool of_partition = describes_partition(*owner.field);
-  const auto own = std::ranges::find_if(
+  const auto error_field = std::ranges::find_if(
       owner.children, [](const WireValue& child) { return child.field->name.ends_with("ErrorCode"); });
-  if (own != owner.children.end() && of_partition == per_partition) {
-    own->number = code;
+  if (error_field != owner.children.end() && of_partition == per_partition) {
+    error_field->number = code;
     std::ranges::for_each(owner.children, blank_out);
     return true;
   }

@@ -135,8 +135,10 @@ std::string KafkaServers::bootstrap_servers(uint16_t port) const {
 Command KafkaServers::command(const NodePlace& node, const Sandbox& sandbox) const {
   if (combined_ && node.role == "controller") return {};
   const std::string file = sandbox.folder / (node.name + ".properties");
-  const std::string own = node_properties(node, roster_.nodes_of(combined_ ? "broker" : "controller"), network_);
-  if (const Result<void> written = io::write_file(file, properties_ + own); !written) abandon(written.error().message);
+  const std::string node_settings =
+      node_properties(node, roster_.nodes_of(combined_ ? "broker" : "controller"), network_);
+  if (const Result<void> written = io::write_file(file, properties_ + node_settings); !written)
+    abandon(written.error().message);
   const std::string formatted =
       installation_.prepared.empty() || changes_formatting(properties_) ? "" : installation_.prepared + "/formatted";
   return {

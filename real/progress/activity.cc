@@ -127,14 +127,14 @@ const Activity::Read* Activity::current_read(NodeId node, const TopicPartition& 
 
 bool Activity::takes_part(NodeId node, TimeSpan period) const {
   const Process& process = state_->processes[node];
-  const RecordedNode& own = state_->nodes[node];
-  if (own.passive) return own.announces ? process.ready : process.has_called;
+  const RecordedNode& recorded = state_->nodes[node];
+  if (recorded.passive) return recorded.announces ? process.ready : process.has_called;
   // A program may open its port long before it subscribes to the topic of another.
   if (process.last_group.empty())
-    return own.announces && !own.in_pipeline ? process.ready
-                                             : std::ranges::any_of(process.reads, [&](const auto& entry) {
-                                                 return current_read(node, entry.first, period) != nullptr;
-                                               });
+    return recorded.announces && !recorded.in_pipeline ? process.ready
+                                                       : std::ranges::any_of(process.reads, [&](const auto& entry) {
+                                                           return current_read(node, entry.first, period) != nullptr;
+                                                         });
   return std::ranges::any_of(state_->groups, [&](const auto& entry) {
     return std::ranges::count(live_members(entry.second, period), node, &Member::node) != 0;
   });

@@ -73,8 +73,10 @@ std::string first_error_since(const Record& record, Time since, const std::strin
   const scenarios::ProcessLog* writer = nullptr;
   const scenarios::LogLine* first = nullptr;
   for (const scenarios::ProcessLog& log : record.logs) {
-    const auto own = std::ranges::find(record.header.nodes, log.node, &RecordedNode::name);
-    if (own == record.header.nodes.end() || (!own->is_program() && own->kind() != NodeKind::kCoordinator)) continue;
+    const auto logging_node = std::ranges::find(record.header.nodes, log.node, &RecordedNode::name);
+    if (logging_node == record.header.nodes.end() ||
+        (!logging_node->is_program() && logging_node->kind() != NodeKind::kCoordinator))
+      continue;
     const scenarios::LogLine* const line = first_new_failure(log, record.first_fault(), since);
     if (line == nullptr || (first != nullptr && first->at <= line->at && log.node != node)) continue;
     writer = &log;

@@ -44,7 +44,7 @@ std::string worker_absence_text(const RecordedNode& node, const Activity::Proces
 }
 
 /// A service is no code under test. One that a permanent fault keeps down matters only if the application is `stuck`.
-std::optional<Obstacle> unavailable_service(const Activity& activity, const Survey& survey, bool stuck) {
+std::optional<Obstacle> unavailable_service(const Activity& activity, const ProgressSurvey& survey, bool stuck) {
   for (NodeId node = 0; node < activity.nodes().size(); ++node) {
     const RecordedNode& service = activity.nodes()[node];
     const bool absent = std::ranges::count(survey.absent, node) != 0;
@@ -60,7 +60,7 @@ std::optional<Obstacle> unavailable_service(const Activity& activity, const Surv
 
 class EndReview {
  public:
-  EndReview(const Activity& activity, const Survey& survey, Time healed)
+  EndReview(const Activity& activity, const ProgressSurvey& survey, Time healed)
       : activity_(activity), survey_(survey), period_{healed, survey.at} {}
 
   std::optional<Obstacle> first_obstacle() const {
@@ -89,19 +89,19 @@ class EndReview {
   std::optional<Obstacle> stopped_process() const {
     for (NodeId node = 0; node < activity_.nodes().size(); ++node) {
       const Activity::Process& process = activity_.process(node);
-      const RecordedNode& own = activity_.nodes()[node];
+      const RecordedNode& recorded = activity_.nodes()[node];
       if (is_absent(node)) continue;
       if (!process.exit.empty())
-        return Obstacle{own.name + " " + process.exit, node,
-                        is_broker_or_controller(own.kind()) ? Blame::kBroker : Blame::kApplication};
-      if (process.running && own.announces && !process.ready)
-        return Obstacle{own.name + " has not become ready again", node};
+        return Obstacle{recorded.name + " " + process.exit, node,
+                        is_broker_or_controller(recorded.kind()) ? Blame::kBroker : Blame::kApplication};
+      if (process.running && recorded.announces && !process.ready)
+        return Obstacle{recorded.name + " has not become ready again", node};
     }
     return std::nullopt;
   }
 
   const Activity& activity_;
-  const Survey& survey_;
+  const ProgressSurvey& survey_;
   TimeSpan period_;
 };
 
@@ -114,11 +114,11 @@ std::optional<Obstacle> obstacle_to_start(const Activity& activity, const std::v
   const std::vector<NodeId> workers = workers_of(activity);
   const NodeId first_worker = workers.empty() ? kNoNode : workers.front();
   for (const NodeId node : workers) {
-    const RecordedNode& own = activity.nodes()[node];
+    const RecordedNode& recorded = activity.nodes()[node];
     const Activity::Process& process = activity.process(node);
-    if (own.in_pipeline && !own.passive && !own.announces && process.running && !process.has_called &&
+    if (recorded.in_pipeline && !recorded.passive && !recorded.announces && process.running && !process.has_called &&
         now < process.started + kSilentStartGrace)
-      return Obstacle{own.name + " has sent no request; if it waits for work, give it `port` or `ready`", node};
+      return Obstacle{recorded.name + " has sent no request; if it waits for work, give it `port` or `ready`", node};
   }
   if (unready.unsettled) return unready.unsettled;
   if (now < activity.last_change() + kGroupSettles) return Obstacle{"the application keeps rebalancing", first_worker};
@@ -129,7 +129,7 @@ std::optional<Obstacle> obstacle_to_start(const Activity& activity, const std::v
   return unready.late;
 }
 
-std::optional<Obstacle> obstacle_to_end(const Activity& activity, const Survey& survey, Time healed) {
+std::optional<Obstacle> obstacle_to_end(const Activity& activity, const ProgressSurvey& survey, Time healed) {
   std::optional<Obstacle> found = EndReview(activity, survey, healed).first_obstacle();
   if (found && !survey.outage.empty()) return Obstacle{survey.outage, kNoNode, Blame::kBroker};
   if (std::optional<Obstacle> service = unavailable_service(activity, survey, found.has_value())) return service;
@@ -157,7 +157,7 @@ std::optional<Obstacle> absent_worker(const Activity& activity, const std::vecto
   return Obstacle{text, absent.front()};
 }
 
-std::optional<Obstacle> unfinished_output(const Survey& survey) {
+std::optional<Obstacle> unfinished_output(const ProgressSurvey& survey) {
   for (const PartitionState& state : survey.partitions) {
     const std::string name = partition_name(state.partition);
     if (state.end < 0) return Obstacle{fmt::format("the leader of {} does not answer", name), kNoNode, Blame::kBroker};

@@ -16,13 +16,13 @@ std::optional<Obstacle> obstacle_to_start(const Activity& activity, const std::v
                                           Time now);
 
 /// Why the application has not caught up, by `survey` and by the requests since the faults were `healed`.
-std::optional<Obstacle> obstacle_to_end(const Activity& activity, const Survey& survey, Time healed);
+std::optional<Obstacle> obstacle_to_end(const Activity& activity, const ProgressSurvey& survey, Time healed);
 
 /// Why a worker that took part when the input began does so no longer, although it runs.
 std::optional<Obstacle> absent_worker(const Activity& activity, const std::vector<NodeId>& excused, TimeSpan period);
 
 /// Why a topic's end has not been read yet.
-std::optional<Obstacle> unfinished_output(const Survey& survey);
+std::optional<Obstacle> unfinished_output(const ProgressSurvey& survey);
 
 /// The nodes that run code under test.
 std::vector<NodeId> workers_of(const Activity& activity);

@@ -41,7 +41,7 @@ class Tracker {
     return {};
   }
   /// The work that is left although all processes have taken part again within `period`.
-  virtual std::optional<Obstacle> backlog(const Activity& /*activity*/, const Survey& /*survey*/,
+  virtual std::optional<Obstacle> backlog(const Activity& /*activity*/, const ProgressSurvey& /*survey*/,
                                           TimeSpan /*period*/) const {
     return std::nullopt;
   }

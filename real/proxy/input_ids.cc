@@ -145,10 +145,10 @@ void InputIds::match_at(const Text& text, size_t begin, std::vector<uint32_t>& f
     break;
   }
   for (; holder != 0; holder = holders_[holder - 1].next) {
-    const Holder& own = holders_[holder - 1];
+    const Holder& id_holder = holders_[holder - 1];
     const bool ends_word = matched == bytes.size() || !is_ascii_alphanumeric(bytes[matched]);
-    if (own.field == 0 || (ends_word && ends_with_field_name(bytes.substr(0, begin), fields_[own.field])))
-      found.push_back(own.input);
+    if (id_holder.field == 0 || (ends_word && ends_with_field_name(bytes.substr(0, begin), fields_[id_holder.field])))
+      found.push_back(id_holder.input);
   }
 }
 

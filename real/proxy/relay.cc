@@ -111,7 +111,8 @@ struct Relay::Connection {
   }
 
   void close() const {
-    relay.loop_.call_at(relay.loop_.now(), [&all = relay.connections_, own = number] { all.erase(own); });
+    relay.loop_.call_at(relay.loop_.now(),
+                        [&all = relay.connections_, closed_number = number] { all.erase(closed_number); });
   }
 
   bool enqueue(Side& from, std::string_view bytes) {

@@ -11,15 +11,15 @@ namespace wavetank::real {
 
 Flow::Names Flow::with(Names Links::*links, const std::string& name) const {
   Names found;
-  for (const auto& [program, own] : programs)
-    if ((own.*links).contains(name)) found.insert(program);
+  for (const auto& [program, program_links] : programs)
+    if ((program_links.*links).contains(name)) found.insert(program);
   return found;
 }
 
 Flow::Names Flow::hops() const {
   Names topics;
-  for (const auto& [program, own] : programs)
-    for (const std::string& topic : own.writes)
+  for (const auto& [program, program_links] : programs)
+    for (const std::string& topic : program_links.writes)
       if (const Names readers = with(&Links::reads, topic); readers.size() > readers.count(program))
         topics.insert(topic);
   return topics;
@@ -49,12 +49,13 @@ Flow flow_of(const Record& record) {
     if (node.in_pipeline) flow.programs[node.role];
   for (const Exchange& each : record.exchanges) {
     if (each.reply || !nodes[each.client].in_pipeline || each.server >= nodes.size()) continue;
-    Flow::Links& own = flow.programs[nodes[each.client].role];
-    if (nodes[each.server].kind() != NodeKind::kBroker) own.calls.insert(nodes[each.server].role);
+    Flow::Links& program_links = flow.programs[nodes[each.client].role];
+    if (nodes[each.server].kind() != NodeKind::kBroker) program_links.calls.insert(nodes[each.server].role);
     const Operation operation = operation_of(each);
     if (operation != Operation::kWrite && operation != Operation::kFetch && operation != Operation::kReceive) continue;
     for (const PartitionEntry& entry : each.partitions)
-      if (!entry.topic.empty()) (operation == Operation::kWrite ? own.writes : own.reads).insert(entry.topic);
+      if (!entry.topic.empty())
+        (operation == Operation::kWrite ? program_links.writes : program_links.reads).insert(entry.topic);
   }
   return flow;
 }

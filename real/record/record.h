@@ -212,7 +212,7 @@ struct GroupOffset {
 };
 
 /// What the brokers answer when they are asked how far the application has come.
-struct Survey {
+struct ProgressSurvey {
   Time at;
   bool input_complete = false;  ///< every record was sent, and acknowledged or refused
   std::vector<PartitionState> partitions;
@@ -230,7 +230,7 @@ struct Ending {
   Time healed = Time::never();
   Time caught_up = Time::never();  ///< never: `converge_within` ended the wait
   Time ended;
-  Survey survey;  ///< the last one
+  ProgressSurvey survey;  ///< the last one
 };
 
 /// The outputs that fail on more than their guarantee, because the runs without faults met these checks.
@@ -347,7 +347,7 @@ BOOST_DESCRIBE_STRUCT(StoredRecord, (),
 BOOST_DESCRIBE_STRUCT(Stream, (), (name, kind, log_append_time, transactional, unreadable, reference, records))
 BOOST_DESCRIBE_STRUCT(PartitionState, (), (partition, end, stable, read, data_end, output))
 BOOST_DESCRIBE_STRUCT(GroupOffset, (), (group, partition, offset))
-BOOST_DESCRIBE_STRUCT(Survey, (),
+BOOST_DESCRIBE_STRUCT(ProgressSurvey, (),
                       (at, input_complete, partitions, offsets, unanswered_groups, outage, absent, waiting_requests,
                        awaited_server, unreplicated))
 BOOST_DESCRIBE_STRUCT(Ending, (), (input_ended, healed, caught_up, ended, survey))

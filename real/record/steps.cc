@@ -77,19 +77,19 @@ std::string_view ServiceSteps::commit_step_of(const Exchange& message) const {
 
 void ServiceSteps::note(const Exchange& message) {
   if (message.inputs.empty() && !conversations_.contains(message.connection)) return;
-  Conversation& own = conversations_[message.connection];
+  Conversation& conversation = conversations_[message.connection];
   if (const std::string_view step = commit_step_of(message); !step.empty())
-    own.next_commit_step = step == kServiceCommit ? kServiceCommitted : std::string_view();
+    conversation.next_commit_step = step == kServiceCommit ? kServiceCommitted : std::string_view();
   else if (!message.reply && !message.inputs.empty())
-    own.next_commit_step = kServiceCommit;
+    conversation.next_commit_step = kServiceCommit;
   if (!message.reply) {
-    own.written = message.inputs;
-    own.answered = false;
-    if (message.inputs.empty()) own.unacknowledged.clear();
+    conversation.written = message.inputs;
+    conversation.answered = false;
+    if (message.inputs.empty()) conversation.unacknowledged.clear();
     return;
   }
-  if (message.treatment != Treatment::kDropped) unite_inputs(own.unacknowledged, delivered_by(message));
-  if (!message.api.empty() && std::exchange(own.answered, true)) own.written.clear();
+  if (message.treatment != Treatment::kDropped) unite_inputs(conversation.unacknowledged, delivered_by(message));
+  if (!message.api.empty() && std::exchange(conversation.answered, true)) conversation.written.clear();
 }
 
 }  // namespace wavetank::real

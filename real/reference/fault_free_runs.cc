@@ -69,16 +69,16 @@ class FaultFreeRuns {
     if (!kept) return tl::unexpected(kept.error());
     kept_ = std::move(*kept);
     if (kept_ && kept_->needed_records < needed_records_) extend_input({kept_->needed_records, needs_.longest});
-    if (needed_records_ != 0) tell_input("The search needs more input");
+    if (needed_records_ != 0) report_input("The search needs more input");
     return {};
   }
 
-  void tell_input(const std::string& reason) const {
+  void report_input(const std::string& reason) const {
     if (needed_records_ == 0)
-      return settings_.tell(reason + ", so the runs begin again with the scenario's own input.");
+      return settings_.report_progress(reason + ", so the runs begin again with the scenario's own input.");
     for (const InputSpec& input : spec()->inputs)
       if (!input.unique.empty())
-        settings_.tell(fmt::format("{}, so {} gets `records: {}`.", reason, input.name, input.records));
+        settings_.report_progress(fmt::format("{}, so {} gets `records: {}`.", reason, input.name, input.records));
   }
 
   FaultFreeBatch next_batch() const {
@@ -161,7 +161,7 @@ class FaultFreeRuns {
       staleness_ = renewed.error();
       return;
     }
-    settings_.tell(fmt::format("The reference in {} still holds.", keeper_.path()));
+    settings_.report_progress(fmt::format("The reference in {} still holds.", keeper_.path()));
     records_ = std::move(renewed->runs);
     suite_.runs.push_back({.path = fault_free.path, .options = suite_.runs.front().options});
     ++suite_.planned;
@@ -180,13 +180,13 @@ class FaultFreeRuns {
   bool adopt_settings() {
     if (adopted_settings_ || suite_.runs.empty()) return false;
     const std::string change = runtime_.adopt_settings(suite_.runs.front().trouble, *application_of(outcome_.scenario));
-    if (!change.empty()) settings_.tell(change);
+    if (!change.empty()) settings_.report_progress(change);
     return adopted_settings_ = !change.empty();
   }
 
   bool forget_reference() {
-    settings_.tell(fmt::format("The reference in {} no longer holds, because {}. The test learns it anew.",
-                               keeper_.path(), std::exchange(staleness_, "")));
+    settings_.report_progress(fmt::format("The reference in {} no longer holds, because {}. The test learns it anew.",
+                                          keeper_.path(), std::exchange(staleness_, "")));
     kept_.reset();
     return true;
   }
@@ -196,7 +196,7 @@ class FaultFreeRuns {
     if (second_input_ != InputVariant::kReordered || records_.steady.size() != 2) return false;
     const std::string late = runtime_.late_input(records_.steady[1]);
     if (late.empty() || !runtime_.late_input(records_.steady[0]).empty()) return false;
-    settings_.tell(fmt::format(
+    settings_.report_progress(fmt::format(
         "When the partitions took turns in another order, {}. The runs begin again in the sample's order.", late));
     second_input_ = InputVariant::kAsGiven;
     return true;
@@ -210,7 +210,7 @@ class FaultFreeRuns {
       if (!can_shorten_to(records)) return false;
       kept_.reset();
       extend_input({records, needs_.longest});
-      tell_input(reason);
+      report_input(reason);
       return true;
     };
     if (affordable_)

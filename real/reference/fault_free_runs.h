@@ -28,8 +28,8 @@ struct FaultFreeSettings {
   std::function<scenarios::SuiteResult(const FaultFreeBatch&)> run;  ///< makes the runs side by side
   std::function<Result<Record>(const scenarios::RunResult&)> record_of;
   std::function<scenarios::ScenarioResult(const scenarios::Scenario&)> asked_of;
-  std::function<void(const std::string&)> tell;  ///< a line of progress
-  bool searches = false;                         ///< a search follows, so the input may be made longer
+  std::function<void(const std::string&)> report_progress;  ///< a line of progress
+  bool searches = false;                                    ///< a search follows, so the input may be made longer
   bool quick = false;
   bool virtual_time = false;
 };

@@ -64,8 +64,8 @@ Result<std::optional<KeptReference>> ReferenceKeeper::load(const scenarios::Scen
     return tl::unexpected(
         Error{ErrorCode::kInvalid, "--reference: " + kept.error().message, "delete that file, or name a new one"});
   if (!kept) {
-    tell_(fmt::format("warning: {}. The test learns its reference anew, and leaves that file as it is.",
-                      kept.error().message));
+    report_progress_(fmt::format("warning: {}. The test learns its reference anew, and leaves that file as it is.",
+                                 kept.error().message));
     home_.writable = false;
     io::protect_input(home_.path);
     return none;
@@ -77,10 +77,11 @@ Result<std::optional<KeptReference>> ReferenceKeeper::load(const scenarios::Scen
   const bool was_virtual = !(*kept)->runs.steady.back().header.digest.empty();
   const bool same_time = was_virtual == virtual_time || (virtual_time && !scenario.reproduces.mode.empty());
   if (same_time && (*kept)->fingerprint == fingerprint_) return kept;
-  tell_(fmt::format("The reference in {} was made {}, so the test learns it anew.", home_.path,
-                    (*kept)->fingerprint != fingerprint_ ? "with another scenario, other files or other versions"
-                    : was_virtual                        ? "in virtual time"
-                                                         : "in wall time"));
+  report_progress_(fmt::format("The reference in {} was made {}, so the test learns it anew.", home_.path,
+                               (*kept)->fingerprint != fingerprint_
+                                   ? "with another scenario, other files or other versions"
+                               : was_virtual ? "in virtual time"
+                                             : "in wall time"));
   return none;
 }
 
@@ -89,7 +90,8 @@ void ReferenceKeeper::save(uint64_t needed_records, const FaultFreeRecords& runs
   io::release_input(home_.path);
   const Result<void> written = write_reference(home_.path, {fingerprint_, needed_records, runs});
   io::protect_input(home_.path);
-  tell_(written ? fmt::format("The reference is kept in {}.", home_.path) : "warning: " + written.error().message);
+  report_progress_(written ? fmt::format("The reference is kept in {}.", home_.path)
+                           : "warning: " + written.error().message);
 }
 
 void ReferenceKeeper::save_beside(const std::string& path, const scenarios::Scenario& reproducer,
@@ -98,7 +100,7 @@ void ReferenceKeeper::save_beside(const std::string& path, const scenarios::Scen
   // A reproducer that has just been run keeps the file that it came with.
   if (io::is_input(path) || io::is_input(file) || !read_reference(file)) return;
   if (const Result<void> written = write_reference(file, {fingerprint_of(reproducer), 0, runs}); !written)
-    tell_("warning: " + written.error().message);
+    report_progress_("warning: " + written.error().message);
 }
 
 }  // namespace wavetank::real

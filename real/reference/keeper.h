@@ -22,8 +22,8 @@ struct ReferenceHome {
 class ReferenceKeeper {
  public:
   /// `tools` names the versions of Wavetank and Kafka. `tell` gets lines for the user.
-  ReferenceKeeper(ReferenceHome home, std::string tools, std::function<void(const std::string&)> tell)
-      : home_(std::move(home)), tools_(std::move(tools)), tell_(std::move(tell)) {}
+  ReferenceKeeper(ReferenceHome home, std::string tools, std::function<void(const std::string&)> report_progress)
+      : home_(std::move(home)), tools_(std::move(tools)), report_progress_(std::move(report_progress)) {}
 
   const std::string& path() const { return home_.path; }
 
@@ -40,7 +40,7 @@ class ReferenceKeeper {
 
   ReferenceHome home_;
   std::string tools_;
-  std::function<void(const std::string&)> tell_;
+  std::function<void(const std::string&)> report_progress_;
   std::optional<uint64_t> files_;  // their hash, which takes long in a large folder
   std::string fingerprint_;        // of the scenario of load()
 };

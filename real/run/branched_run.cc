@@ -119,10 +119,10 @@ std::vector<BranchedRun::Ending> BranchedRun::take_endings() {
 }
 
 RealOutcome judge_branch(const Experiment& experiment, Record record) {
-  Record own;
-  experiment.prepare(own);
-  Secrets(experiment.scenario()).hide(own);
-  record.header.scenario = std::move(own.header.scenario);
+  Record prepared_record;
+  experiment.prepare(prepared_record);
+  Secrets(experiment.scenario()).hide(prepared_record);
+  record.header.scenario = std::move(prepared_record.header.scenario);
   scenarios::RunResult result = judge(experiment, record);
   return {std::move(result), std::move(record)};
 }

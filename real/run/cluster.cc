@@ -49,20 +49,20 @@ ProcessCluster::ProcessCluster(const World& world, std::vector<ProtocolStep> ste
 void ProcessCluster::add_process(const NodePlace& node, Command command, std::vector<std::string> variables) {
   specs_.push_back({.name = node.name, .role = node.role, .index = node.index, .zone = node.zone});
   CHECK(node.id == nodes_.size(), "nodes are added in the order of the roster");
-  Node& own = nodes_.emplace_back();
+  Node& node_entry = nodes_.emplace_back();
   if (command.arguments.empty()) return;
   const auto printed = [this, id = node.id](std::string_view bytes) {
     for (const std::string& line : nodes_[id].log.add(bytes, world_.loop.now(), whole_logs_))
       watcher_.logged(id, now(), line);
   };
   const auto exited = [this, id = node.id](const ProcessEnding& ending) { note_exit(id, ending); };
-  own.process = world_.processes.create(node, {std::move(command), std::move(variables), printed, exited});
+  node_entry.process = world_.processes.create(node, {std::move(command), std::move(variables), printed, exited});
 }
 
 void ProcessCluster::note_exit(NodeId node, const ProcessEnding& ending) {
-  Node& own = nodes_[node];
-  own.running = false;
-  if (own.state != NodeState::kDown && !own.stopping) watcher_.exited(node, now(), ending);
+  Node& node_entry = nodes_[node];
+  node_entry.running = false;
+  if (node_entry.state != NodeState::kDown && !node_entry.stopping) watcher_.exited(node, now(), ending);
 }
 
 void ProcessCluster::annotate(NodeId node, const std::string& text) const {
@@ -110,22 +110,24 @@ void ProcessCluster::forget(Observer* observer) {
 }
 
 void ProcessCluster::start(NodeId node) {
-  Node& own = nodes_.at(node);
-  if (own.state != NodeState::kDown || own.retired || (!own.process && own.server == nullptr)) return;
-  own.state = NodeState::kUp;
-  own.running = own.stopping = false;
-  if (std::exchange(own.silent, false)) apply_limits();
-  relay_.reset_dropped(&own);
+  Node& node_entry = nodes_.at(node);
+  if (node_entry.state != NodeState::kDown || node_entry.retired ||
+      (!node_entry.process && node_entry.server == nullptr))
+    return;
+  node_entry.state = NodeState::kUp;
+  node_entry.running = node_entry.stopping = false;
+  if (std::exchange(node_entry.silent, false)) apply_limits();
+  relay_.reset_dropped(&node_entry);
   launch(node);
 }
 
 void ProcessCluster::launch(NodeId node) {
-  Node& own = nodes_.at(node);
-  if (own.state != NodeState::kUp || own.running || own.stopping) return;
-  own.running = true;
-  ++own.incarnation;
+  Node& node_entry = nodes_.at(node);
+  if (node_entry.state != NodeState::kUp || node_entry.running || node_entry.stopping) return;
+  node_entry.running = true;
+  ++node_entry.incarnation;
   watcher_.started(node, now());
-  own.server != nullptr ? own.server->set_stopped(false) : own.process->start();
+  node_entry.server != nullptr ? node_entry.server->set_stopped(false) : node_entry.process->start();
   relay_.set_available(node, true);
 }
 
@@ -135,13 +137,13 @@ void ProcessCluster::retire(NodeId node) {
 }
 
 void ProcessCluster::kill(NodeId node) {
-  Node& own = nodes_.at(node);
+  Node& node_entry = nodes_.at(node);
   signal(node, NodeProcess::Signal::kKill);
-  own.state = NodeState::kDown;
+  node_entry.state = NodeState::kDown;
   watcher_.ended(node, now());
-  if (own.server != nullptr && own.stopping) return;
+  if (node_entry.server != nullptr && node_entry.stopping) return;
   relay_.set_available(node, false);
-  if (own.server != nullptr) relay_.reset_server(node);
+  if (node_entry.server != nullptr) relay_.reset_server(node);
 }
 
 void ProcessCluster::power_off(NodeId node) {

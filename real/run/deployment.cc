@@ -107,10 +107,11 @@ void Deployment::copy_ledger(const std::vector<faults::LedgerEntry>& ledger, siz
   std::vector<faults::LedgerEntry>& known = site_.recorder.record().faults.ledger;
   known.resize(first + ledger.size());
   for (size_t i = 0; i < ledger.size(); ++i) {
-    faults::LedgerEntry& own = known[first + i];
-    if (ledger[i].started && !own.started) site_.annotate(kNoNode, fmt::format("fault {} started", ledger[i].id));
-    if (ledger[i].ended && !own.ended) site_.annotate(kNoNode, fmt::format("fault {} ended", ledger[i].id));
-    own = ledger[i];
+    faults::LedgerEntry& known_entry = known[first + i];
+    if (ledger[i].started && !known_entry.started)
+      site_.annotate(kNoNode, fmt::format("fault {} started", ledger[i].id));
+    if (ledger[i].ended && !known_entry.ended) site_.annotate(kNoNode, fmt::format("fault {} ended", ledger[i].id));
+    known_entry = ledger[i];
   }
   std::ranges::move(input_.duplicates().ledger(), std::back_inserter(known));
 }
@@ -119,7 +120,7 @@ bool Deployment::any_fault_started() {
   return std::ranges::any_of(site_.recorder.record().faults.ledger, &faults::LedgerEntry::started);
 }
 
-Survey Deployment::surveyed_by_brokers(Survey survey, uint32_t in_sync) {
+ProgressSurvey Deployment::surveyed_by_brokers(ProgressSurvey survey, uint32_t in_sync) {
   survey.partitions = topics_->positions();
   survey = site_.await([admin = site_.admin, survey, groups = site_.activity().groups_in_use(), in_sync] {
     return admin->complete(survey, groups, in_sync);
@@ -136,8 +137,8 @@ Survey Deployment::surveyed_by_brokers(Survey survey, uint32_t in_sync) {
   return survey;
 }
 
-const Survey& Deployment::survey(uint32_t in_sync) {
-  Survey survey{.input_complete = input_.complete()};
+const ProgressSurvey& Deployment::survey(uint32_t in_sync) {
+  ProgressSurvey survey{.input_complete = input_.complete()};
   input_.requests().describe_waiting(survey);
   for (const std::unique_ptr<Output>& output : outputs_) output->describe_waiting(survey);
   if (site_.has_kafka()) survey = surveyed_by_brokers(std::move(survey), in_sync);
@@ -167,7 +168,7 @@ bool Deployment::is_cut_off(NodeId node) const {
 }
 
 int64_t Deployment::progress() {
-  const Survey& survey = site_.recorder.record().ending.survey;
+  const ProgressSurvey& survey = site_.recorder.record().ending.survey;
   const Activity& activity = site_.activity();
   auto sum = static_cast<int64_t>(input_.requests().acknowledged()) + inputs_passed_on(site_.recorder.record());
   for (const GroupOffset& each : survey.offsets) sum += each.offset;

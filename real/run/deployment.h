@@ -35,7 +35,7 @@ class Deployment {
 
   /// Asks the outputs and any brokers, and keeps the answer in the record. Fewer than `in_sync` replicas count as an
   /// outage.
-  const Survey& survey(uint32_t in_sync);
+  const ProgressSurvey& survey(uint32_t in_sync);
   /// Grows while the application works: the sum of all committed and fetched offsets at the latest survey, and of the
   /// inputs that have passed through services.
   int64_t progress();
@@ -50,7 +50,7 @@ class Deployment {
 
  private:
   void start_kafka();
-  Survey surveyed_by_brokers(Survey survey, uint32_t in_sync);
+  ProgressSurvey surveyed_by_brokers(ProgressSurvey survey, uint32_t in_sync);
   bool is_cut_off(NodeId node) const;
 
   const Experiment& experiment_;

@@ -37,7 +37,7 @@ class Output {
   /// A task of the loop from time 0 on. Must not block.
   virtual void poll() {}
   /// Adds what the application has yet to do for it.
-  virtual void describe_waiting(Survey& /*survey*/) const {}
+  virtual void describe_waiting(ProgressSurvey& /*survey*/) const {}
   /// How much longer than `converge_within` the application may go without progress from now on.
   virtual Duration recovery_allowance() const { return 0_s; }
   /// All that it holds now. May keep the run going while it waits.

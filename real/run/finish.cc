@@ -29,7 +29,7 @@ Time failures_noticed(Site& site) {
 }
 
 /// The offsets of the other programs do not show what an outbox relay has yet to send.
-bool all_programs_commit(const Activity& activity, const Survey& survey) {
+bool all_programs_commit(const Activity& activity, const ProgressSurvey& survey) {
   for (NodeId node = 0; node < activity.nodes().size(); ++node) {
     const auto is_own = [&](const GroupOffset& each) { return activity.process(node).groups.contains(each.group); };
     if (activity.nodes()[node].in_pipeline && activity.process(node).running &&
@@ -41,7 +41,7 @@ bool all_programs_commit(const Activity& activity, const Survey& survey) {
 
 FinishEvidence gather_evidence(Deployment& deployment, const FinishTerms& terms) {
   Site& site = deployment.site();
-  const Survey& survey = deployment.survey(site.setup.kafka.min_in_sync);
+  const ProgressSurvey& survey = deployment.survey(site.setup.kafka.min_in_sync);
   const std::optional<Obstacle> obstacle = obstacle_to_end(site.activity(), survey, terms.healed);
   const Record& record = site.recorder.record();
   const Time delivered = std::min(last_delayed_delivery(record), terms.healed + terms.converge_within);

@@ -23,9 +23,9 @@ void add_found_files(const std::filesystem::path& folder, Record& record) {
   const Time end = record.ending.ended;
   for (NodeId node = 0; node < record.header.nodes.size(); ++node) {
     if (!record.header.nodes[node].is_program()) continue;
-    const std::string own = any_file_below(folder, record.header.nodes[node].name);
-    if (!own.empty() || !shared.empty())
-      record.disks.push_back({end, node, DiskEvent::Kind::kFound, own.empty() ? shared : own, end});
+    const std::string node_file = any_file_below(folder, record.header.nodes[node].name);
+    if (!node_file.empty() || !shared.empty())
+      record.disks.push_back({end, node, DiskEvent::Kind::kFound, node_file.empty() ? shared : node_file, end});
   }
 }
 

@@ -53,7 +53,7 @@ WorldOrder world_order(const Experiment& experiment, const Setup& setup, uint64_
 }
 
 Result<Record> record_from(const Result<Bytes>& bytes, const supervisor::Trace& trace, const RealOptions& options) {
-  Result<Record> record = bytes.and_then([](const Bytes& own) { return decode<Record>(own); });
+  Result<Record> record = bytes.and_then([](const Bytes& encoded) { return decode<Record>(encoded); });
   if (!record) return record;
   record->header.digest = trace.digest;
   for (const supervisor::UnknownCall& call : trace.unknown_calls)

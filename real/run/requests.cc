@@ -74,17 +74,17 @@ bool RequestSender::idle() const {
   return std::ranges::all_of(clients_, [](const auto& each) { return each.second.queue.empty(); });
 }
 
-void RequestSender::describe_waiting(Survey& survey) const {
+void RequestSender::describe_waiting(ProgressSurvey& survey) const {
   size_t waiting = 0;
-  std::string trouble;
+  std::string problem;
   for (const auto& [key, client] : clients_) {
     if (client.queue.empty()) continue;
     waiting += client.queue.size();
     survey.awaited_server = client.server;
-    if (!client.trouble.empty()) trouble = ", and the latest " + client.trouble;
+    if (!client.problem.empty()) problem = ", and the latest " + client.problem;
   }
   if (waiting > 0)
-    survey.waiting_requests = fmt::format("it has not taken {}{}", quantity(waiting, "request"), trouble);
+    survey.waiting_requests = fmt::format("it has not taken {}{}", quantity(waiting, "request"), problem);
 }
 
 void RequestSender::poll() {
@@ -117,7 +117,7 @@ void RequestSender::connect(Client& client) {
   const auto connected = [this, &client](const SocketPointer& socket) {
     if (socket) return send(client, socket);
     client.busy = false;
-    client.trouble = "found no server";
+    client.problem = "found no server";
     client.next_attempt = site_.world.loop.now() + kReconnectPause;
     site_.wake_at(site_.now());
   };
@@ -140,7 +140,7 @@ void RequestSender::send(Client& client, const SocketPointer& socket) {
                                                                     open = std::weak_ptr<Socket>(socket)] {
     if (awaits(client, entry))
       conclude(client, http_failure(*reply, "timed out after " + format_option(input.timeout)));
-    if (const SocketPointer own = open.lock()) own->reset();
+    if (const SocketPointer open_socket = open.lock()) open_socket->reset();
   });
 }
 
@@ -188,7 +188,7 @@ void RequestSender::conclude(Client& client, const std::string& error) {
   InputEntry& entry = entry_of(client);
   InputRequest& request = request_of(client);
   request.ended = site_.now();
-  entry.error = client.trouble = error;
+  entry.error = client.problem = error;
   client.backoff =
       error.empty() ? 0_s : std::clamp(client.backoff * 2, kShortestRequestBackoff, kLongestRequestBackoff);
   client.next_attempt = site_.world.loop.now() + client.backoff;

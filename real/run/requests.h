@@ -27,7 +27,7 @@ class RequestSender {
   bool idle() const;
   uint64_t acknowledged() const { return acknowledged_; }
   /// Enters the requests that wait, if there are any.
-  void describe_waiting(Survey& survey) const;
+  void describe_waiting(ProgressSurvey& survey) const;
   /// The content of all requests, by input.
   const std::vector<Stream>& streams() const { return streams_; }
 
@@ -44,7 +44,7 @@ class RequestSender {
     Time next_attempt{INT64_MIN / 2};  // by the loop's clock
     Duration backoff;
     NodeId server = kNoNode;  // of the latest attempt
-    std::string trouble;      // likewise
+    std::string problem;      // likewise
     std::string received;     // the end of what a command has printed
   };
 

@@ -91,8 +91,8 @@ std::string_view json_of_record(std::string_view record) {
 
 std::optional<FieldPlace> find_json_field(std::string_view record, std::string_view path) {
   std::vector<std::string_view> tokens;
-  visit_json_scalars(json_of_record(record), [&](const std::string& own, std::string_view token) {
-    if (own == path) tokens.push_back(token);
+  visit_json_scalars(json_of_record(record), [&](const std::string& scalar_path, std::string_view token) {
+    if (scalar_path == path) tokens.push_back(token);
   });
   if (tokens.size() != 1 || tokens.front() == "null" || tokens.front() == "\"\"") return std::nullopt;
   return place_of_token(record, tokens.front());
@@ -119,8 +119,8 @@ std::optional<FieldPlace> find_cell(std::string_view record, char separator, siz
 
 bool has_empty_json_field(std::string_view record, std::string_view path) {
   bool empty = false;
-  visit_json_scalars(json_of_record(record), [&](const std::string& own, std::string_view token) {
-    empty |= token == "null" ? is_within(path, own) : token == "\"\"" && own == path;
+  visit_json_scalars(json_of_record(record), [&](const std::string& scalar_path, std::string_view token) {
+    empty |= token == "null" ? is_within(path, scalar_path) : token == "\"\"" && scalar_path == path;
   });
   return empty;
 }

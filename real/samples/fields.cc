@@ -155,7 +155,7 @@ Fields split_value(std::string_view value) {
   }
   if (lines.size() == 1) return std::move(lines.front());
   for (size_t i = 0; i < lines.size(); ++i)
-    for (auto& [name, own] : lines[i]) fields[member_path(fmt::format("[{}]", i), name)] = std::move(own);
+    for (auto& [name, line_field] : lines[i]) fields[member_path(fmt::format("[{}]", i), name)] = std::move(line_field);
   return fields;
 }
 

@@ -52,9 +52,9 @@ tl::expected<SchemaRegistry, scenarios::Problem> initial_registry(const Applicat
   const auto schemas = read_schemas(spec);
   if (!registry || !schemas) return tl::unexpected(registry ? schemas.error() : registry.error());
   for (const InputSpec& input : spec.inputs) {
-    const auto own = std::ranges::find(*schemas, input.name, &TopicSchema::topic);
+    const auto topic_schema = std::ranges::find(*schemas, input.name, &TopicSchema::topic);
     const auto added = read_original_sample(input).and_then([&](const OriginalSample& sample) {
-      return add_dumped_ids(sample, own == schemas->end() ? "" : own->text, *registry);
+      return add_dumped_ids(sample, topic_schema == schemas->end() ? "" : topic_schema->text, *registry);
     });
     if (!added) return tl::unexpected(added.error());
   }

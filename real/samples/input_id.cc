@@ -30,8 +30,9 @@ std::string path_of_id(const InputSpec& input, const Sample& sample) {
     for (const auto& [path, value] : fields_with_key(sample.at(index))) values[path].insert(value.text);
   std::string best;
   std::pair<bool, size_t> best_rank;
-  for (const auto& [path, own] : values)
-    if (const std::pair rank(has_word(path, "id uuid"), own.begin()->size()); own.size() == count && rank > best_rank) {
+  for (const auto& [path, distinct_values] : values)
+    if (const std::pair rank(has_word(path, "id uuid"), distinct_values.begin()->size());
+        distinct_values.size() == count && rank > best_rank) {
       best = path;
       best_rank = rank;
     }
@@ -60,9 +61,9 @@ std::function<InputId(const InputRecord&)> input_id_reader(const ApplicationSpec
   return [fields](const InputRecord& record) -> InputId {
     const auto field = fields.find(record.topic);
     if (field == fields.end()) return {};
-    const Fields own = fields_with_key(record);
-    const auto value = own.find(field->second.path);
-    return value == own.end() ? InputId() : InputId{value->second.text, field->second.name};
+    const Fields record_fields = fields_with_key(record);
+    const auto value = record_fields.find(field->second.path);
+    return value == record_fields.end() ? InputId() : InputId{value->second.text, field->second.name};
   };
 }
 

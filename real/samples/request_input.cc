@@ -113,8 +113,9 @@ std::vector<SpecMistake> request_mistakes(const ApplicationSpec& spec, const Inp
   refuse(role.empty(), "http", fmt::format("no program or service has the address {}:{}", address.host, address.port),
          "give the one that takes the requests this `port`, and use its name or localhost as the host");
   for (const InputSpec& other : spec.inputs)
-    if (const Alias own = parse_input_url(other.http).address; own.port > address.port && !role.empty())
-      refuse(role_serving(spec, own) == role, "http",
+    if (const Alias other_address = parse_input_url(other.http).address;
+        other_address.port > address.port && !role.empty())
+      refuse(role_serving(spec, other_address) == role, "http",
              fmt::format("the input {} uses another port of {}, which can have only one", other.name, role));
   return all;
 }
@@ -136,14 +137,14 @@ Result<void> check_request_fields(const InputSpec& input, const std::string& val
 void add_request_inputs(const ApplicationSpec& spec, Setup& setup) {
   for (const InputSpec& input : spec.inputs) {
     if (input.is_topic()) continue;
-    RequestSetup& own =
+    RequestSetup& request_setup =
         setup.requests.emplace_back(RequestSetup{input.name, {input.command, {}, spec.directory}, input.timeout});
     if (input.http.empty()) continue;
     const Alias address = parse_input_url(input.http).address;
-    own.role = role_serving(spec, address);
-    own.encode = [input](const std::string& value) { return http_request_for(input, value); };
+    request_setup.role = role_serving(spec, address);
+    request_setup.encode = [input](const std::string& value) { return http_request_for(input, value); };
     for (RoleSetup& role : setup.roles)
-      if (role.role == own.role && role.port == 0) role.port = address.port;
+      if (role.role == request_setup.role && role.port == 0) role.port = address.port;
   }
 }
 

@@ -12,7 +12,7 @@ tl::expected<SampleAvro, scenarios::Problem> SampleAvro::read(const InputSpec& i
   SampleAvro avro;
   avro.registry_ = std::move(*registry);
   for (const TopicSchema& schema : *schemas) {
-    avro.own_ = verify::AvroSchema::parse({schema.text}).value_or(nullptr);
+    avro.topic_schema_ = verify::AvroSchema::parse({schema.text}).value_or(nullptr);
     if (input.built_in_registry) avro.own_id_ = avro.registry_.add_avro(input.name + "-value", schema.text);
   }
   return avro;
@@ -22,13 +22,14 @@ void SampleAvro::choose_decimal_notation(const std::vector<SavedRecord>& records
   if (own_id_ == 0) return;
   std::vector<std::string> strings;
   for (const SavedRecord& each : records)
-    for (std::string& text : own_->decimal_strings(each.record.value.value_or(""))) strings.push_back(std::move(text));
+    for (std::string& text : topic_schema_->decimal_strings(each.record.value.value_or("")))
+      strings.push_back(std::move(text));
   notation_ = verify::notation_of_decimals(strings);
 }
 
 Result<void> SampleAvro::encode(std::string& value) const {
   if (own_id_ == 0 || has_control_bytes(value)) return {};
-  return own_->encode(value, notation_).map([&](const std::string& datum) {
+  return topic_schema_->encode(value, notation_).map([&](const std::string& datum) {
     value = '\0';
     for (const int shift : {24, 16, 8, 0}) value += static_cast<char>(own_id_ >> shift);
     value += datum;
@@ -38,7 +39,7 @@ Result<void> SampleAvro::encode(std::string& value) const {
 verify::AvroSchema* SampleAvro::open(std::string_view& bytes, bool key) {
   const uint32_t id = schema_id_in(bytes);
   if (registry_.knows(id) && !by_id_.contains(id)) by_id_[id] = registry_.avro(id);
-  verify::AvroSchema* const schema = registry_.knows(id) ? by_id_[id].get() : key ? nullptr : own_.get();
+  verify::AvroSchema* const schema = registry_.knows(id) ? by_id_[id].get() : key ? nullptr : topic_schema_.get();
   if (schema == nullptr) return nullptr;
   if (id == 0 || !schema->decode(bytes.substr(kRegistryPrefix), json_))
     return schema->decode(bytes, json_) ? schema : nullptr;

@@ -29,7 +29,7 @@ class SampleAvro {
   verify::AvroSchema* open(std::string_view& bytes, bool key);
 
   SchemaRegistry registry_;
-  std::shared_ptr<verify::AvroSchema> own_;
+  std::shared_ptr<verify::AvroSchema> topic_schema_;
   uint32_t own_id_ = 0;  // not 0: JSON is encoded
   verify::DecimalNotation notation_ = verify::DecimalNotation::kNumber;
   std::map<uint32_t, std::shared_ptr<verify::AvroSchema>> by_id_;

@@ -183,19 +183,21 @@ RegistryJson SchemaRegistry::with_references(const RegistryJson& schema) const {
 std::optional<std::string> SchemaRegistry::conflict(const std::string& subject, const RegistryJson& schema,
                                                     uint32_t only) const {
   const std::string& level = levels_.at(levels_.contains(subject) ? subject : "");
-  const RegistryJson own = with_references(schema);
-  check_new_schema(schema, own);
+  const RegistryJson resolved_schema = with_references(schema);
+  check_new_schema(schema, resolved_schema);
   if (level == "NONE" || !subjects_.contains(subject)) return "";
   if (only == 0 && !level.ends_with("_TRANSITIVE")) only = subjects_.at(subject).rbegin()->first;
   for (const auto& [version, id] : subjects_.at(subject)) {
     const RegistryJson earlier = describe(subject, version);
     if ((only != 0 && version != only) || canonical_schema(earlier) == canonical_schema(schema)) continue;
     if (earlier.value("schemaType", "") != schema.value("schemaType", "")) return "it is another type of schema";
-    if (own.empty()) return std::nullopt;
+    if (resolved_schema.empty()) return std::nullopt;
     const RegistryJson old = with_references(earlier);
-    if (const std::string why = avro_incompatibility(own, old); !why.empty() && !level.starts_with("FORWARD"))
+    if (const std::string why = avro_incompatibility(resolved_schema, old);
+        !why.empty() && !level.starts_with("FORWARD"))
       return fmt::format("under {}, it must read the data of version {} ({})", level, version, why);
-    if (const std::string why = avro_incompatibility(old, own); !why.empty() && !level.starts_with("BACKWARD"))
+    if (const std::string why = avro_incompatibility(old, resolved_schema);
+        !why.empty() && !level.starts_with("BACKWARD"))
       return fmt::format("under {}, version {} must read its data ({})", level, version, why);
   }
   return "";
@@ -233,8 +235,8 @@ RegistryJson SchemaRegistry::get_id(const Path& path) const {
   RegistryJson parts = RegistryJson::parse(schemas_.at(id));
   if (path.size() == 3) return parts;
   for (const auto& [subject, versions] : subjects_)
-    for (const auto& [version, own] : versions) {
-      if (own != id) continue;
+    for (const auto& [version, version_id] : versions) {
+      if (version_id != id) continue;
       parts["subjects"].push_back(subject);
       parts["versions"].push_back({{"subject", subject}, {"version", version}});
     }

@@ -50,22 +50,22 @@ void BranchSearch::run() {
     if (round.empty()) break;
     try_round(std::move(round));
   }
-  tell_progress();
+  report_status();
 }
 
 bool BranchSearch::goes_on() {
-  tell_progress();
+  report_status();
   const bool only_combines = agenda_.standard_tried() == agenda_.standard_count();
   return scenarios::wall_clock() <= context_.settings.deadline - (only_combines ? context_.settings.reserve : 0_s);
 }
 
-void BranchSearch::tell_progress() {
+void BranchSearch::report_status() {
   std::optional<Duration>& standard_time = context_.result.summary.standard_time;
   const size_t count = agenda_.standard_count();
   if (!standard_time && agenda_.standard_tried() == count) {
     standard_time = context_.elapsed();
     if (!has_enough() && context_.options.combinations)
-      context_.tell("The standard set is complete. Further faults get the rest of the budget.");
+      context_.report_progress("The standard set is complete. Further faults get the rest of the budget.");
   }
   if (context_.elapsed() < next_progress_ || timelines_ == 0 || has_enough()) return;
   next_progress_ = context_.elapsed() + kBranchProgressPeriod;
@@ -78,7 +78,7 @@ void BranchSearch::tell_progress() {
     const Duration each = (context_.elapsed() - began_) / static_cast<int64_t>(timelines_);
     text += context_.estimate_text(context_.elapsed() + each * static_cast<int64_t>(count - done));
   }
-  context_.tell(text);
+  context_.report_progress(text);
 }
 
 std::vector<size_t> BranchSearch::next_round() {
@@ -162,7 +162,8 @@ void BranchSearch::take_run(size_t index, const BatchEntry& entry, RealOutcome r
   const std::optional<MissedMoment> missed = judge_single_run(entry.scenario, trial, run, outcome);
   if (missed && missed->by_luck && further_seeds_[index] + 1 < kTriesOfMoment) {
     ++further_seeds_[index];
-    return context_.tell(fmt::format("Again with another seed: {} ({}).", trial.description, missed->reason));
+    return context_.report_progress(
+        fmt::format("Again with another seed: {} ({}).", trial.description, missed->reason));
   }
   // A pass counts only if input has followed the faults.
   const Time began = Time{} + start_of_faults(context_.subject, trial);
@@ -194,8 +195,8 @@ BranchSearch::Control BranchSearch::control_of(const Trial& trial, const TrialOu
   Control& control = known->second;
   if (!is_new) return control;
   const RealOutcome run = run_fresh(context_, entry);
-  if (run.record && has_failed(run.result)) control.trouble = verdict_of_run(entry.scenario, run.result).reason;
-  if (!run.record) control.trouble = first_line_of(run.result.trouble);
+  if (run.record && has_failed(run.result)) control.problem = verdict_of_run(entry.scenario, run.result).reason;
+  if (!run.record) control.problem = first_line_of(run.result.trouble);
   control.is_judged =
       run.record || (!context_.is_interrupted() && run.result.trouble.find(kNoVerdict) == std::string::npos);
   return control;
@@ -209,7 +210,7 @@ void BranchSearch::forget_unsettled() {
 }
 
 /// For a trial whose run fails without its faults too. Returns whether it is to be tried in another way.
-bool BranchSearch::tries_otherwise(const Tried& tried, const std::string& trouble) {
+bool BranchSearch::tries_otherwise(const Tried& tried, const std::string& problem) {
   SearchSubject& subject = context_.subject;
   const ClusterShape shape = agenda_.trials()[tried.outcome.trial].shape;
   if (broken_.contains(shape)) return false;
@@ -217,14 +218,14 @@ bool BranchSearch::tries_otherwise(const Tried& tried, const std::string& troubl
   in_own_shape.shape = {subject.profile.workers, subject.profile.brokers};
   forget_unsettled();
   if (is_paced(subject, in_own_shape) &&
-      (is_own_shape(shape, subject.profile) || !control_of(in_own_shape, tried.outcome).trouble.empty())) {
+      (is_own_shape(shape, subject.profile) || !control_of(in_own_shape, tried.outcome).problem.empty())) {
     subject.divisible = false;
     context_.result.summary.limits.push_back(
-        fmt::format("Each fault got the whole input, because with a pause in the input, {}.", trouble));
+        fmt::format("Each fault got the whole input, because with a pause in the input, {}.", problem));
     return true;
   }
-  broken_[shape] = trouble;
-  context_.note_broken_shape(shape, trouble);
+  broken_[shape] = problem;
+  context_.note_broken_shape(shape, problem);
   if (shape.brokers >= subject.profile.brokers) return false;
   for (size_t other = 0; other < agenda_.trials().size(); ++other)
     if (agenda_.trials()[other].shape == shape) agenda_.trial(other).shape.brokers = subject.profile.brokers;
@@ -242,14 +243,14 @@ bool BranchSearch::settle(size_t index) {
   }
   Control control;
   if (broken_.contains(trial.shape))
-    control.trouble = broken_.at(trial.shape);
+    control.problem = broken_.at(trial.shape);
   else if (state == State::kFailed || (tried.run && !tried.run->record))
     control = control_of(trial, tried.outcome);
   if (!control.is_judged && state == State::kFailed) {
-    leave_unconfirmed(std::move(tried), "the run without the fault had no verdict: " + control.trouble);
-  } else if (control.is_judged && !control.trouble.empty()) {
-    if (tries_otherwise(tried, control.trouble)) return false;
-    context_.conclude_broken_shape(index, control.trouble);
+    leave_unconfirmed(std::move(tried), "the run without the fault had no verdict: " + control.problem);
+  } else if (control.is_judged && !control.problem.empty()) {
+    if (tries_otherwise(tried, control.problem)) return false;
+    context_.conclude_broken_shape(index, control.problem);
     if (index < agenda_.generated_count()) agenda_.find_substitute(index);
   } else if (state == State::kFailed) {
     settle_failure(index, std::move(tried));
@@ -272,7 +273,7 @@ void BranchSearch::note(TrialOutcome outcome) {
   const size_t index = outcome.trial;
   const State state = outcome.state;
   if (state == State::kKnown)
-    context_.tell(
+    context_.report_progress(
         fmt::format("Known failure: {} ({}).", agenda_.trials()[index].description, outcome.known.at(0).name));
   agenda_.note(std::move(outcome));
   if (state == State::kNoEffect && index < agenda_.generated_count()) agenda_.find_substitute(index);
@@ -282,7 +283,7 @@ void BranchSearch::note(TrialOutcome outcome) {
 void BranchSearch::settle_failure(size_t index, Tried tried) {
   const Trial& trial = agenda_.trials()[index];
   BatchEntry entry = entry_of(index);
-  context_.tell(
+  context_.report_progress(
       fmt::format("Candidate: {} ({}). Repeating it in a fresh run.", trial.description, tried.outcome.reason));
   RealOutcome fresh = run_fresh(context_, entry);
   TrialOutcome outcome = tried.outcome;
@@ -297,7 +298,7 @@ void BranchSearch::settle_failure(size_t index, Tried tried) {
   ++found_;
   std::optional<Duration>& found_after = context_.result.summary.found_after;
   found_after = found_after.value_or(context_.elapsed());
-  context_.tell(fmt::format("Confirmed: {}.", trial.description));
+  context_.report_progress(fmt::format("Confirmed: {}.", trial.description));
   FoundFailure failure{std::move(entry.scenario), std::move(fresh.result), std::move(fresh.record), trial};
   if (!is_same) failure.run.caveats.emplace_back("The branch that found this failure differed from this fresh run.");
   if (trial.outage == 0_s && goes_on()) narrow_failure(context_, failure);

@@ -28,13 +28,13 @@ class BranchSearch {
 
   /// Of a run without the faults of a trial.
   struct Control {
-    std::string trouble;    ///< "": it has passed, or is not needed
-    bool is_judged = true;  ///< false: the trouble is not the application's
+    std::string problem;    ///< "": it has passed, or is not needed
+    bool is_judged = true;  ///< false: the problem is not the application's
   };
 
   bool has_enough() const { return found_ >= context_.settings.max_fail; }
   bool goes_on();
-  void tell_progress();
+  void report_status();
   std::vector<size_t> next_round();
   void try_round(std::vector<size_t> round);
   BatchEntry entry_of(size_t index) const;
@@ -42,7 +42,7 @@ class BranchSearch {
   bool settle(size_t index);
   Control control_of(const Trial& trial, const TrialOutcome& outcome);
   void forget_unsettled();
-  bool tries_otherwise(const Tried& tried, const std::string& trouble);
+  bool tries_otherwise(const Tried& tried, const std::string& problem);
   void leave_unconfirmed(Tried tried, const std::string& reason);
   void settle_failure(size_t index, Tried tried);
   void note(TrialOutcome outcome);

@@ -289,7 +289,7 @@ RealOutcome replay_trials(const SearchContext& context, std::span<const Trial> t
     return failed ? encode(*failed) : Bytes();
   });
   if (bytes && bytes->text().empty()) return {{.seed = seed, .outcome = scenarios::Outcome::kHeld}};
-  Result<Record> record = bytes.and_then([](const Bytes& own) { return decode<Record>(own); });
+  Result<Record> record = bytes.and_then([](const Bytes& encoded) { return decode<Record>(encoded); });
   if (!record) return {set_up_failure(context.subject.scenario, seed, record.error())};
   RealOutcome outcome{judge_campaign(context, shape, *record)};
   outcome.record = std::move(*record);

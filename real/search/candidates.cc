@@ -67,7 +67,7 @@ void Candidates::begin(Entry& entry) {
   const Trial& trial = agenda.trials()[entry.trial];
   const TrialOutcome& outcome = agenda.outcome(entry.trial);
   if (!entry.witness)
-    context_.tell(
+    context_.report_progress(
         fmt::format("Candidate: {} ({}). Repeating it with real waiting.", trial.description, outcome.reason));
   std::optional<std::pair<Trial, Duration>> previous;
   if (const auto before = static_cast<size_t>(outcome.previous); outcome.previous >= 0)
@@ -82,15 +82,15 @@ void Candidates::start_attempts(Entry& entry) {
     const uint64_t token = next_token_++;
     entry.attempts[token] = *attempt;
     ++context_.result.summary.runs;
-    entry.runs->start(token, [&, own = *attempt] {
-      const Confirmation::Plan& plan = entry.confirmation->plan(own.plan);
+    entry.runs->start(token, [&, this_attempt = *attempt] {
+      const Confirmation::Plan& plan = entry.confirmation->plan(this_attempt.plan);
       const TrialOutcome& outcome = context_.agenda.outcome(entry.trial);
       const double position = plan.replayed.size() > 1
                                   ? context_.agenda.outcome(static_cast<size_t>(outcome.previous)).position
                                   : outcome.position;
-      const RealOutcome run =
-          plan.replayed.empty() ? run_real(*context_.settings.experiment_of(plan.scenario), own.seed, context_.options)
-                                : replay_trials(context_, plan.replayed, position, token);
+      const RealOutcome run = plan.replayed.empty() ? run_real(*context_.settings.experiment_of(plan.scenario),
+                                                               this_attempt.seed, context_.options)
+                                                    : replay_trials(context_, plan.replayed, position, token);
       if (run.record && run.result.outcome != scenarios::Outcome::kHeld)
         std::ignore = context_.spool.add(token, *run.record);
       return encode(run.result);
@@ -153,8 +153,8 @@ bool Candidates::has_other_cause(const Entry& entry) const {
 void Candidates::announce(const Trial& trial) {
   ++confirmed_;
   if (!context_.result.summary.found_after) context_.result.summary.found_after = context_.elapsed();
-  context_.tell(fmt::format("Confirmed: {}.{}", trial.description,
-                            context_.subject.costly ? "" : " Shrinking and repeating the plan."));
+  context_.report_progress(fmt::format("Confirmed: {}.{}", trial.description,
+                                       context_.subject.costly ? "" : " Shrinking and repeating the plan."));
 }
 
 void Candidates::end(Entry& entry) {
@@ -171,8 +171,8 @@ void Candidates::end(Entry& entry) {
   std::string sequel = "the search ended before that was confirmed";
   if (entry.confirmation && entry.confirmation->is_done()) {
     const auto [held, runs] = entry.confirmation->passed_runs();
-    context_.tell(fmt::format("Not confirmed: {} passed {} of {} runs.",
-                              context_.agenda.trials()[entry.trial].description, held, runs));
+    context_.report_progress(fmt::format("Not confirmed: {} passed {} of {} runs.",
+                                         context_.agenda.trials()[entry.trial].description, held, runs));
     sequel = fmt::format("then passed {} of {} runs of its own", held, runs);
   }
   context_.agenda.conclude(entry.trial, kDoubtful,
@@ -182,12 +182,13 @@ void Candidates::end(Entry& entry) {
 }
 
 void Candidates::keep_witness(const Entry& entry, FoundFailure witness) {
-  const uint32_t own = context_.agenda.outcome(entry.trial).position < 0 ? 1 : 0;
+  const uint32_t original_runs = context_.agenda.outcome(entry.trial).position < 0 ? 1 : 0;
   if (std::optional<scenarios::RealRun>& real = witness.run.real) {
-    real->failed_repeats = own;
-    real->repeats = own + static_cast<uint32_t>(entry.confirmation ? entry.confirmation->plan(0).runs.size() : 0);
+    real->failed_repeats = original_runs;
+    real->repeats =
+        original_runs + static_cast<uint32_t>(entry.confirmation ? entry.confirmation->plan(0).runs.size() : 0);
   }
-  if (own == 0)
+  if (original_runs == 0)
     witness.run.caveats.emplace_back(
         "This run of the search took no shortcut. Its reproducer has only the last fault, and a steady input.");
   context_.result.failures.push_back(std::move(witness));

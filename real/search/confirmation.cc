@@ -118,15 +118,16 @@ void Confirmation::advance(bool has_time) {
 
 /// A failure that needs luck gets several tries in each run, and one that needs an earlier fault gets that.
 void Confirmation::try_again() {
-  const Plan& own = plans_.front();
+  const Plan& original = plans_.front();
   if (!plans_.back().replayed.empty() && plans_.back().failures() == 0)
-    ask_for_replay(previous_ ? std::vector{previous_->first, own.trial} : std::vector{own.trial}, kRunsOfVariant);
-  const Duration period = 1_s * (own.length / 1_s + 1);
-  Trial repeated = own.trial;
+    ask_for_replay(previous_ ? std::vector{previous_->first, original.trial} : std::vector{original.trial},
+                   kRunsOfVariant);
+  const Duration period = 1_s * (original.length / 1_s + 1);
+  Trial repeated = original.trial;
   const bool repeatable = !repeated.fresh && std::ranges::none_of(repeated.faults, &faults::Fault::permanent);
   int64_t count = 1;
   for (; repeatable && count < kMostTriesInRun && period * (count + 1) <= kLongestRepeatedPlan; ++count)
-    std::ranges::move(shifted(own.trial.faults, period * count, fmt::format("again{}-", count)),
+    std::ranges::move(shifted(original.trial.faults, period * count, fmt::format("again{}-", count)),
                       std::back_inserter(repeated.faults));
   if (count > 1) repeated.description += fmt::format(", {} times", count);
   ask_for(count > 1 ? add_plan(std::move(repeated), period * count) : 0, kRepeats);
@@ -134,10 +135,10 @@ void Confirmation::try_again() {
   Trial both = previous_->first;
   const Duration offset = 1_s * (previous_->second / 1_s + 1);
   for (faults::Fault& fault : both.faults) fault.permanent = false;
-  for (faults::Fault& fault : shifted(own.trial.faults, offset, "then-")) both.faults.push_back(std::move(fault));
-  both.description += "; then " + own.trial.description;
+  for (faults::Fault& fault : shifted(original.trial.faults, offset, "then-")) both.faults.push_back(std::move(fault));
+  both.description += "; then " + original.trial.description;
   both.fast = false;
-  ask_for(add_plan(std::move(both), offset + own.length), kRunsOfVariant);
+  ask_for(add_plan(std::move(both), offset + original.length), kRunsOfVariant);
 }
 
 void Confirmation::try_smaller() {

@@ -12,8 +12,8 @@ bool tries_outages(const Agenda& agenda) { return agenda.standard_count() > 0 &&
 
 }  // namespace
 
-void SearchContext::tell(const std::string& text) const {
-  settings.tell(fmt::format("{:3}:{:02}  {}", elapsed() / 60_s, elapsed() / 1_s % 60, text));
+void SearchContext::report_progress(const std::string& text) const {
+  settings.report_progress(fmt::format("{:3}:{:02}  {}", elapsed() / 60_s, elapsed() / 1_s % 60, text));
 }
 
 std::string SearchContext::progress_text(size_t standard, size_t further) const {
@@ -31,7 +31,7 @@ std::string SearchContext::estimate_text(Duration whole) const {
 void SearchContext::resume() {
   agenda.resume(settings.earlier);
   if (agenda.standard_tried() == 0) return;
-  settings.tell(result.summary.limits.emplace_back(
+  settings.report_progress(result.summary.limits.emplace_back(
       fmt::format("{} faults are taken from earlier searches, which assumes that the application has not changed.",
                   agenda.standard_tried())));
 }
@@ -39,7 +39,7 @@ void SearchContext::resume() {
 void SearchContext::add_controls(const scenarios::Scenario& scenario, const Trial& trial, RealOutcome& run) const {
   SearchSettings control = settings;
   control.options = options;
-  control.tell = [&](const std::string& line) { tell(line); };
+  control.report_progress = [&](const std::string& line) { report_progress(line); };
   add_control_runs(scenario, control, run);
   if (trial.outage > 0_s) control_long_outage(subject, scenario, control, run);
 }
@@ -49,17 +49,17 @@ bool SearchContext::has_extra_worker(ClusterShape shape) const {
   return shape.brokers >= profile.brokers && subject.set_workers == nullptr && shape.workers > profile.workers;
 }
 
-void SearchContext::note_broken_shape(ClusterShape shape, const std::string& trouble) {
+void SearchContext::note_broken_shape(ClusterShape shape, const std::string& problem) {
   if (has_extra_worker(shape) && !tries_outages(agenda))
     result.summary.limits.push_back(
-        fmt::format("No worker was paused and no partition was moved, because with a second worker, {}.", trouble));
+        fmt::format("No worker was paused and no partition was moved, because with a second worker, {}.", problem));
 }
 
-void SearchContext::conclude_broken_shape(size_t trial, const std::string& trouble) {
+void SearchContext::conclude_broken_shape(size_t trial, const std::string& problem) {
   const ClusterShape shape = agenda.trials()[trial].shape;
   const std::string reason =
       fmt::format("with {} workers{}, and no fault: {}", shape.workers,
-                  shape.brokers == 0 ? "" : fmt::format(" and {} brokers", shape.brokers), trouble);
+                  shape.brokers == 0 ? "" : fmt::format(" and {} brokers", shape.brokers), problem);
   if (has_extra_worker(shape))
     agenda.excuse(trial, reason);
   else

@@ -25,7 +25,7 @@ struct SearchContext {
   Duration elapsed() const { return scenarios::wall_clock() - settings.began; }
   bool is_interrupted() const { return options.stop != nullptr && *options.stop != 0; }
   /// A line of progress, with the time.
-  void tell(const std::string& text) const;
+  void report_progress(const std::string& text) const;
   /// "12 of 25 quick faults tried".
   std::string progress_text(size_t standard, size_t further) const;
   /// A clause on a standard set that will be complete at `whole`, which counts like elapsed().
@@ -40,9 +40,9 @@ struct SearchContext {
   /// transactional id, so it need not work in such a cluster.
   bool has_extra_worker(ClusterShape shape) const;
   /// The application does not work in this cluster, even without a fault.
-  void note_broken_shape(ClusterShape shape, const std::string& trouble);
+  void note_broken_shape(ClusterShape shape, const std::string& problem);
   /// For a trial that needs such a cluster.
-  void conclude_broken_shape(size_t trial, const std::string& trouble);
+  void conclude_broken_shape(size_t trial, const std::string& problem);
 };
 
 }  // namespace wavetank::real

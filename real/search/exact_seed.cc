@@ -113,9 +113,9 @@ void give_exact_seed(FoundFailure& failure, const SearchSettings& settings) {
   const Duration time = std::min(kLongestSeedSearch, settings.deadline - scenarios::wall_clock());
   if (time < kShortestSeedSearch || !options.isolated || is_stand_in(*experiment, options) || !check_virtual_time())
     return;
-  settings.tell(
+  settings.report_progress(
       fmt::format("Looking for a seed that repeats the failure in virtual time, for up to {} s.", time / 1_s));
-  settings.tell(try_seeds(failure, *experiment, settings, scenarios::wall_clock() + time));
+  settings.report_progress(try_seeds(failure, *experiment, settings, scenarios::wall_clock() + time));
   adopt_minimal_run(*experiment, options, failure.run, failure.record);
 }
 

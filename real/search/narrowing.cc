@@ -38,14 +38,14 @@ std::vector<StepMessage> step_messages(const Record& record, NodeId node) {
   for (const InputStep& step : steps_of(record)) {
     if (node != kNoNode && step.node != node) continue;
     const std::string name = kNames.at(static_cast<size_t>(step.kind));
-    const Exchange& own = record.exchanges[step.exchange];
+    const Exchange& step_message = record.exchanges[step.exchange];
     texts.try_emplace(step.exchange, name);
-    for (size_t i = step.exchange + 1; !own.reply && i < record.exchanges.size(); ++i) {
+    for (size_t i = step.exchange + 1; !step_message.reply && i < record.exchanges.size(); ++i) {
       const Exchange& later = record.exchanges[i];
       if (later.at > step.answered) break;
-      if (later.at != step.answered || !later.reply || later.connection != own.connection) continue;
+      if (later.at != step.answered || !later.reply || later.connection != step_message.connection) continue;
       // Many services do not reply to an acknowledgement.
-      const bool is_reply = own.api != kServiceApi || step.kind != InputStep::Kind::kAcknowledge;
+      const bool is_reply = step_message.api != kServiceApi || step.kind != InputStep::Kind::kAcknowledge;
       texts.try_emplace(i, is_reply ? "the reply to " + name : "the service's next message");
       break;
     }
@@ -185,9 +185,10 @@ class Narrowing {
     for (const Variant& variant : variants) {
       if (!variant.fails) continue;
       const auto& ledger = variant.run.record->faults.ledger;
-      const auto own = std::ranges::find(ledger, entry.id, &faults::LedgerEntry::id);
-      if (own == ledger.end() || !own->started || !starts.insert(own->start).second) continue;
-      const Duration shift = own->start - entry.start;
+      const auto ledger_entry = std::ranges::find(ledger, entry.id, &faults::LedgerEntry::id);
+      if (ledger_entry == ledger.end() || !ledger_entry->started || !starts.insert(ledger_entry->start).second)
+        continue;
+      const Duration shift = ledger_entry->start - entry.start;
       by_verdict.at(*variant.fails ? 1 : 0)
           .push_back(fmt::format("{} {}", for_people(std::max(shift, -shift)), shift < 0_s ? "earlier" : "later"));
     }
@@ -213,22 +214,23 @@ class Narrowing {
         std::ranges::find_if(messages, [&](const auto& each) { return each.exchange->at >= entry.start; });
     if (next == messages.end()) return move_in_time(fault, entry);
     const size_t reach = context_.subject.costly ? kMomentsOfCostlyRun : kMomentsOnEachSide;
-    const auto own = static_cast<size_t>(next - messages.begin());
-    const size_t first = own - std::min(own, reach);
+    const auto original_index = static_cast<size_t>(next - messages.begin());
+    const size_t first = original_index - std::min(original_index, reach);
     std::vector<TriedMoment> moments;
     std::vector<Trial> trials;
-    for (size_t i = first; i < std::min(own + reach + 1, messages.size()); ++i) {
+    for (size_t i = first; i < std::min(original_index + reach + 1, messages.size()); ++i) {
       const Exchange& message = *messages[i].exchange;
       moments.push_back({messages[i].text, true});
-      if (i == own) continue;
+      if (i == original_index) continue;
       faults::Trigger& trigger = trials.emplace_back(trial_).faults[fault].trigger =
           step_trigger(std::string(step_name(native_steps(), message)), "", "");
       (message.reply ? trigger.to : trigger.by) = entry.what;
       trigger.since = message.at - origin;
     }
     const std::vector<Variant> variants = try_all(trials);
-    for (size_t i = 0; i < variants.size(); ++i) moments[i < own - first ? i : i + 1].fails = variants[i].fails;
-    return window_text(entry.id, moments, own - first);
+    for (size_t i = 0; i < variants.size(); ++i)
+      moments[i < original_index - first ? i : i + 1].fails = variants[i].fails;
+    return window_text(entry.id, moments, original_index - first);
   }
 
   SearchContext& context_;
@@ -241,15 +243,15 @@ class Narrowing {
 }  // namespace
 
 void narrow_failure(SearchContext& context, FoundFailure& failure) {
-  context.tell("Branching around the failure: without each fault, and with the last one earlier and later.");
+  context.report_progress("Branching around the failure: without each fault, and with the last one earlier and later.");
   Narrowing(context, failure).run();
 }
 
-std::string window_text(const std::string& fault, const std::vector<TriedMoment>& moments, size_t own) {
+std::string window_text(const std::string& fault, const std::vector<TriedMoment>& moments, size_t original_index) {
   const auto judged = std::ranges::count_if(moments, [](const TriedMoment& each) { return each.fails.has_value(); });
   if (judged < 2) return {};
-  size_t first = own;
-  size_t last = own;
+  size_t first = original_index;
+  size_t last = original_index;
   while (first > 0 && moments[first - 1].fails == true) --first;
   while (last + 1 < moments.size() && moments[last + 1].fails == true) ++last;
   const bool passes_before = first > 0 && moments[first - 1].fails == false;

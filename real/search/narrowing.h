@@ -19,7 +19,7 @@ struct TriedMoment {
 };
 
 /// `moments` are consecutive messages of the process that the fault hits, and the fault fails at the one with the index
-/// `own`. Returns a sentence, or "" if no other moment has a verdict.
-std::string window_text(const std::string& fault, const std::vector<TriedMoment>& moments, size_t own);
+/// `original_index`. Returns a sentence, or "" if no other moment has a verdict.
+std::string window_text(const std::string& fault, const std::vector<TriedMoment>& moments, size_t original_index);
 
 }  // namespace wavetank::real

@@ -62,8 +62,8 @@ class NodeFaults {
 
   const Profile& profile_of_role() const {
     const std::vector<Profile>& programs = subject_.profile.programs;
-    const auto own = std::ranges::find(programs, role_.name, &Profile::program);
-    return own == programs.end() ? subject_.profile : *own;
+    const auto role_profile = std::ranges::find(programs, role_.name, &Profile::program);
+    return role_profile == programs.end() ? subject_.profile : *role_profile;
   }
 
   NodeTarget all_nodes() const {

@@ -91,16 +91,17 @@ Profile joint_profile(const Record& fault_free, const Record& burst, Duration fa
 
 void add_programs(const Record& fault_free, const Record& burst, Duration failure_timeout, Profile& whole) {
   for (const auto& [name, links] : flow_of(fault_free).programs) {
-    Profile& own = whole.programs.emplace_back(joint_profile(narrowed_to(fault_free, {name}), burst, failure_timeout));
-    own.program = name;
-    own.workers = whole.role(name)->count;
+    Profile& program_profile =
+        whole.programs.emplace_back(joint_profile(narrowed_to(fault_free, {name}), burst, failure_timeout));
+    program_profile.program = name;
+    program_profile.workers = whole.role(name)->count;
     // A program that polls a store handles many records in one round.
-    for (Profile::Step& step : own.steps)
+    for (Profile::Step& step : program_profile.steps)
       if (step.kind == Profile::Step::Kind::kRequest && step.is_steady() && links.reads.empty())
         step.per_record = std::max(step.per_record, kStepsOfPolling);
     whole.workers = 1;
-    whole.startup = std::max(whole.startup, own.startup);
-    whole.first_commit = std::max(whole.first_commit, own.first_commit);
+    whole.startup = std::max(whole.startup, program_profile.startup);
+    whole.first_commit = std::max(whole.first_commit, program_profile.first_commit);
   }
 }
 

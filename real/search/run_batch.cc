@@ -63,10 +63,10 @@ void RunBatch::plan_jobs() {
   for (const auto& alike : groups) {
     const std::vector<size_t>& group = alike.second;
     const auto family_of = [&](size_t entry) {
-      const std::vector<faults::Fault>& own = entries_[entry].scenario.faults.faults;
+      const std::vector<faults::Fault>& entry_faults = entries_[entry].scenario.faults.faults;
       return *std::ranges::find_if(group, [&](size_t other) {
         const std::vector<faults::Fault>& others = entries_[other].scenario.faults.faults;
-        return other == entry || (!own.empty() && !others.empty() && own.front() == others.front());
+        return other == entry || (!entry_faults.empty() && !others.empty() && entry_faults.front() == others.front());
       });
     };
     std::multimap<size_t, size_t> by_family;
@@ -124,7 +124,7 @@ void RunBatch::take_refusal(const Job& job, const BranchedRun::Ending& ending) {
   if (std::exchange(context_.has_told_refusal, true)) return;
   std::string reason = ending.record.error().message;
   if (reason.starts_with(supervisor::kNoSnapshot)) reason.erase(0, supervisor::kNoSnapshot.size());
-  context_.tell(context_.result.summary.limits.emplace_back(
+  context_.report_progress(context_.result.summary.limits.emplace_back(
       fmt::format("Some faults get fresh runs, which are slower, because the run cannot be branched: {}.", reason)));
 }
 

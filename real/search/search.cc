@@ -74,8 +74,9 @@ Result<std::vector<scenarios::SearchedFault>> search_outages(SearchContext& stan
   outages->refusals = standard.refusals;
   outages->has_told_refusal = standard.has_told_refusal;
   if (settings.max_fail > 0 && outages->agenda.standard_count() > 0)
-    outages->tell(fmt::format("Trying {}, for up to {}.", quantity(outages->agenda.standard_count(), "long outage"),
-                              format_option(settings.outage_budget)));
+    outages->report_progress(fmt::format("Trying {}, for up to {}.",
+                                         quantity(outages->agenda.standard_count(), "long outage"),
+                                         format_option(settings.outage_budget)));
   const std::optional<Duration> standard_time = standard.result.summary.standard_time;
   std::swap(outages->result, standard.result);
   BranchSearch(*outages).run();
@@ -136,9 +137,10 @@ Result<SearchResult> search_for_failure(const SearchSubject& given, SearchSettin
   Result<SearchContext> context = open_search(subject, settings, faults_of_search(subject, settings));
   if (!context) return tl::unexpected(context.error());
   SearchResult& result = context->result;
-  settings.tell(fmt::format("Searching. {} {} set has {}{}.", settings.shards > 1 ? "This shard of the" : "The",
-                            settings.quick ? "quick" : "standard", quantity(context->agenda.standard_count(), "fault"),
-                            settings.options.deterministic ? ", in virtual time" : ""));
+  settings.report_progress(
+      fmt::format("Searching. {} {} set has {}{}.", settings.shards > 1 ? "This shard of the" : "The",
+                  settings.quick ? "quick" : "standard", quantity(context->agenda.standard_count(), "fault"),
+                  settings.options.deterministic ? ", in virtual time" : ""));
   Result<std::vector<scenarios::SearchedFault>> outages;
   if (settings.options.deterministic)
     outages = search_in_virtual_time(*context, settings);

@@ -26,7 +26,7 @@ namespace wavetank::real {
 struct SearchSettings {
   /// The scenario outlives the experiment.
   std::function<std::unique_ptr<Experiment>(const scenarios::Scenario&)> experiment_of;
-  std::function<void(const std::string&)> tell;  ///< a line of progress
+  std::function<void(const std::string&)> report_progress;  ///< a line of progress
   RealOptions options;
   Time began;     ///< by scenarios::wall_clock()
   Time deadline;  ///< likewise; only the runs of a confirmation that have begun go on after it

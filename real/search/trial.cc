@@ -24,8 +24,8 @@ Duration planned_length(const Trial& trial, const Profile& profile) {
   Duration longest;
   bool takes_worker = false;
   for (const faults::Fault& fault : trial.faults) {
-    const Duration own = fault.kind == "rolling_deploy" ? 80_s : fault.lasting.value_or(15_s);
-    longest = std::max(longest, fault.trigger.at + fault.trigger.since + own);
+    const Duration fault_length = fault.kind == "rolling_deploy" ? 80_s : fault.lasting.value_or(15_s);
+    longest = std::max(longest, fault.trigger.at + fault.trigger.since + fault_length);
     takes_worker |= fault.kind == "kill" || fault.kind == "stop" || fault.kind == "replace" ||
                     fault.kind == "power_off" || fault.kind == "fail_disk";
   }

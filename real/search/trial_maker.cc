@@ -64,9 +64,9 @@ faults::Trigger Moment::trigger() const {
 std::string Moment::text() const {
   if (step.name.empty()) return fmt::format("{}request {} to {}", reply ? "the reply to " : "", nth, step.peer);
   const bool vowel = std::string_view("AEIOaeio").find(step.name.front()) != std::string_view::npos;
-  const std::string own = fmt::format("{} {}", vowel ? "an" : "a", step.name);
-  if (step.request.empty()) return fmt::format("{} from {}", own, step.peer);
-  return fmt::format("{}{}{}", reply ? "the reply to " : "", own, step.parsed ? "" : " to " + step.peer);
+  const std::string step_text = fmt::format("{} {}", vowel ? "an" : "a", step.name);
+  if (step.request.empty()) return fmt::format("{} from {}", step_text, step.peer);
+  return fmt::format("{}{}{}", reply ? "the reply to " : "", step_text, step.parsed ? "" : " to " + step.peer);
 }
 
 faults::Fault Moment::message_fault(const std::string& kind, Duration lasting, std::vector<Setting> more) const {

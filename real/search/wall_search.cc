@@ -49,7 +49,7 @@ class Search {
       if (is_over()) searching_.kill_all();
       if (!is_over() && (!serial || candidates_.empty())) start_run();
       if (searching_.idle()) ::usleep(50'000);
-      tell_progress();
+      report_status();
     }
     searching_.kill_all();
     candidates_.finish();
@@ -96,19 +96,19 @@ class Search {
     return context_.estimate_text(context_.elapsed() + std::max(sum / runs, longest));
   }
 
-  void tell_progress() {
+  void report_status() {
     if (!result_.summary.standard_time && agenda_.standard_tried() == agenda_.standard_count()) {
       result_.summary.standard_time = context_.elapsed();
       if (!is_over() && options_.combinations && scenarios::wall_clock() + kShortestRun < deadline())
-        context_.tell("The standard set is complete. Further faults get the rest of the budget.");
+        context_.report_progress("The standard set is complete. Further faults get the rest of the budget.");
     }
     if (!has_time() && candidates_.has_begun() && !std::exchange(told_overtime_, true))
-      context_.tell("The budget has ended. Waiting for the runs that repeat a candidate.");
+      context_.report_progress("The budget has ended. Waiting for the runs that repeat a candidate.");
     if (context_.elapsed() < next_progress_ || timed_trials_ == 0 || is_over()) return;
     next_progress_ = context_.elapsed() + kProgressPeriod;
-    context_.tell(fmt::format("{}; {} at once{}",
-                              context_.progress_text(agenda_.standard_tried(), agenda_.further_tried()),
-                              quantity(runs_.size(), "run"), estimate()));
+    context_.report_progress(fmt::format("{}; {} at once{}",
+                                         context_.progress_text(agenda_.standard_tried(), agenda_.further_tried()),
+                                         quantity(runs_.size(), "run"), estimate()));
   }
 
   void measure_load() {
@@ -186,7 +186,7 @@ class Search {
     context_.add_controls(scenario, trial, run);
     if (const auto missed = judge_single_run(scenario, trial, run, outcome);
         missed && missed->by_luck && tries + 1 < kTriesOfMoment) {
-      context_.tell(fmt::format("Again with another seed: {} ({}).", trial.description, missed->reason));
+      context_.report_progress(fmt::format("Again with another seed: {} ({}).", trial.description, missed->reason));
       return single_run(token, index, tries + 1);
     }
     // A busy machine can cause a stall or an exit.
@@ -217,7 +217,7 @@ class Search {
     // A candidate counts as untried until its confirmation has ended.
     if (state == State::kFailed) outcome.state = State::kNotTried;
     if (state == State::kKnown)
-      context_.tell(
+      context_.report_progress(
           fmt::format("Known failure: {} ({}).", agenda_.trials()[index].description, outcome.known.at(0).name));
     agenda_.note(std::move(outcome));
     if (state == State::kFailed) candidates_.add(index);
@@ -235,22 +235,22 @@ class Search {
   void take_ending(const scenarios::ChildEnding& ending) {
     CHECK(runs_.contains(ending.token), "each run ends once");
     const Run run = runs_.extract(ending.token).mapped();
-    const std::string trouble = ending.answered ? std::string(ending.answer.text()) : ending.trouble;
+    const std::string problem = ending.answered ? std::string(ending.answer.text()) : ending.trouble;
     if (agenda_.outcome(run.trial).state != State::kNotTried || !agenda_.outcome(run.trial).reason.empty()) return;
-    if (run.began && !trouble.empty()) return agenda_.conclude(run.trial, State::kDoubtful, trouble);
+    if (run.began && !problem.empty()) return agenda_.conclude(run.trial, State::kDoubtful, problem);
     board_.give_back(run.trial);
     // A busy machine can keep one run from starting.
-    if (!trouble.empty() && ++failed_starts_[run.shape] % 2 == 0) abandon_shape(run.shape, trouble);
+    if (!problem.empty() && ++failed_starts_[run.shape] % 2 == 0) abandon_shape(run.shape, problem);
   }
 
-  void abandon_shape(ClusterShape shape, const std::string& trouble) {
+  void abandon_shape(ClusterShape shape, const std::string& problem) {
     const Profile& profile = subject_.profile;
     const bool reduced = shape.brokers < profile.brokers;
     const bool is_scenarios_shape = shape == ClusterShape{profile.workers, profile.brokers};
     if (is_scenarios_shape && std::exchange(subject_.divisible, false))
       return result_.summary.limits.push_back(
-          fmt::format("Each fault needed a run of its own, because with a pause in the input, {}.", trouble));
-    context_.note_broken_shape(shape, trouble);
+          fmt::format("Each fault needed a run of its own, because with a pause in the input, {}.", problem));
+    context_.note_broken_shape(shape, problem);
     const bool single = context_.has_extra_worker(shape);
     for (size_t index = 0; index < agenda_.trials().size(); ++index) {
       if (agenda_.trials()[index].shape != shape) continue;
@@ -258,7 +258,7 @@ class Search {
       if (reduced)
         agenda_.trial(index).shape.brokers = profile.brokers;
       else if (board_.claim(index) || (single && held))
-        context_.conclude_broken_shape(index, trouble);
+        context_.conclude_broken_shape(index, problem);
     }
     for (size_t index = 0; single && index < agenda_.generated_count(); ++index)
       if (agenda_.trials()[index].shape == shape && agenda_.trials()[index].standard) take_no_effect(index);

@@ -280,11 +280,11 @@ const OptionTable& application_expect_options() {
 
 OutputSpec ApplicationSpec::output(const std::string& name) const {
   const auto found = std::ranges::find(outputs, name, &OutputSpec::name);
-  OutputSpec own = found == outputs.end() ? OutputSpec{name} : *found;
+  OutputSpec output_spec = found == outputs.end() ? OutputSpec{name} : *found;
   // Wavetank writes `at_least_once` into scenarios itself, and that must not weaken what the user expects.
-  if (own.guarantee == "auto" || (own.guarantee == "at_least_once" && guarantee == "exactly_once"))
-    own.guarantee = guarantee;
-  return own;
+  if (output_spec.guarantee == "auto" || (output_spec.guarantee == "at_least_once" && guarantee == "exactly_once"))
+    output_spec.guarantee = guarantee;
+  return output_spec;
 }
 
 bool ApplicationSpec::is_topic(const OutputSpec& output) const {

@@ -59,7 +59,7 @@ class Admin {
   /// The leader of the first partition; kNoNode while any of the partitions has none.
   virtual NodeId leader(const std::vector<TopicPartition>& partitions) = 0;
   /// Fills in the ends of the survey's partitions, the offsets that `groups` have in them, and any outage.
-  virtual Survey complete(Survey survey, const std::set<std::string>& groups, uint32_t min_in_sync) = 0;
+  virtual ProgressSurvey complete(ProgressSurvey survey, const std::set<std::string>& groups, uint32_t min_in_sync) = 0;
   /// Fills in the committed records of the topic that `stream` names, by partition and offset.
   virtual Stream read_topic(Stream stream) = 0;
 };

@@ -46,7 +46,7 @@ class Sockets {
   using Accepted = std::function<void(const SocketPointer&, const Endpoint& peer)>;
 
   virtual ~Sockets() = default;
-  virtual Result<std::unique_ptr<Listener>> listen(const Endpoint& own, Accepted accepted) = 0;
+  virtual Result<std::unique_ptr<Listener>> listen(const Endpoint& local, Accepted accepted) = 0;
   /// Connects from within `server.node`. `connected` gets null if that fails.
   virtual void connect(const Endpoint& server, std::function<void(const SocketPointer&)> connected) = 0;
 };

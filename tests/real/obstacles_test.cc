@@ -14,7 +14,7 @@ class Transcript {
  public:
   Activity activity{
       {.nodes = {{"worker-1", "worker"}, {"worker-2", "worker"}, {"broker-1", "broker"}}, .inputs = {"orders"}}};
-  Survey survey{.input_complete = true};
+  ProgressSurvey survey{.input_complete = true};
   Time now;
   Time healed;
 

@@ -20,7 +20,7 @@ class DirectAdmin final : public Admin {
     return {};
   }
   NodeId leader(const std::vector<TopicPartition>& /*partitions*/) override { return *kafka_.live_brokers.begin(); }
-  Survey complete(Survey survey, const std::set<std::string>& groups, uint32_t min_in_sync) override {
+  ProgressSurvey complete(ProgressSurvey survey, const std::set<std::string>& groups, uint32_t min_in_sync) override {
     if (live_brokers() < min_in_sync) survey.outage = "too few brokers answer";
     for (PartitionState& state : survey.partitions) state.stable = state.end = std::ssize(kafka_.logs[state.partition]);
     for (const auto& [partition, offset] : kafka_.committed)

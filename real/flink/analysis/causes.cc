@@ -31,7 +31,7 @@ class FlinkCause {
         expired_(facts.expired),
         restore_(restore),
         story_(calls, std::move(subject)) {
-    tell_recovery();
+    describe_recovery();
   }
 
   /// Needs a restore.
@@ -43,14 +43,14 @@ class FlinkCause {
       return was_written_again(trail) ? end(trail, kAtLeastOnceSink) : std::nullopt;
     if (restore_->number == 0 && skipped_input(trail)) return end(trail, kLatestOffset);
     if (const FlinkCauses::Expiry* const expiry = expiry_of(trail)) {
-      tell_expiry(*expiry);
+      describe_expiry(*expiry);
       return end(trail, kExpiredTransaction);
     }
     // A result that was sent had not been dropped as late.
     const bool sent = trail.is(DamagedResult::Kind::kLost) && !trail.batches().empty();
     if (const FlinkEvent* const late = sent ? nullptr : first_named(events_, "window.late", {restore_->at})) {
       story_.note(late->at, late->node, late->detail + " drops late records", true)
-          .say(fmt::format("Flink then dropped {}.", late_records_text(events_)));
+          .add_text(fmt::format("Flink then dropped {}.", late_records_text(events_)));
       return end(trail, kLateRecords);
     }
     if (restore_->number == 0) return std::nullopt;
@@ -59,7 +59,7 @@ class FlinkCause {
     if (found.empty() || found.back().written < restore_->at || first_named(events_, "window.late") != nullptr)
       return std::nullopt;
     story_.show(trail.batches().empty() ? nullptr : trail.batches().back(), true)
-        .say("Flink counted no late record, yet the restored job computed other values than without the fault.");
+        .add_text("Flink counted no late record, yet the restored job computed other values than without the fault.");
     return end(trail, kUncheckpointedState);
   }
 
@@ -68,29 +68,31 @@ class FlinkCause {
     for (const scenarios::ProcessLog& log : record_.logs)
       for (const scenarios::LogLine& line : log.lines)
         if (const size_t at = line.text.find("Cannot map checkpoint/savepoint state"); at != std::string::npos)
-          return story_.say(fmt::format("{} logged: {}", log.node, line.text.substr(at))).as(kUnmappedState);
+          return story_.add_text(fmt::format("{} logged: {}", log.node, line.text.substr(at))).as(kUnmappedState);
     if (const std::string missing = missing_local_file(); !missing.empty())
-      return story_.say(missing).as(kLocalCheckpoints);
+      return story_.add_text(missing).as(kLocalCheckpoints);
     const FlinkEvent* const failed = last_named(events_, "job.failed");
     const auto restarts = std::ranges::count_if(events_, [&](const FlinkEvent& each) {
       return each.name == "job.restarting" && each.at > record_.ending.healed;
     });
     if (failed == nullptr && restarts < kFewestLoopRestarts) return std::nullopt;
     const bool expired = !expired_.empty();
-    if (expired) tell_expiry(expired_.front());
-    story_.say(failed != nullptr ? "The job then failed permanently."
-                                 : fmt::format("The job restarted {} times after the last fault.", restarts));
+    if (expired) describe_expiry(expired_.front());
+    story_.add_text(failed != nullptr ? "The job then failed permanently."
+                                      : fmt::format("The job restarted {} times after the last fault.", restarts));
     const FlinkEvent* last = failed;
     for (const FlinkEvent& each : events_)
       if (failed == nullptr && (each.name == "task.failed" || each.name == "checkpoint.aborted")) last = &each;
     if (last != nullptr)
       story_.note(last->at, last->node, last->name, !expired)
-          .say(fmt::format("The last exception was `{}`.", last->detail));
+          .add_text(fmt::format("The last exception was `{}`.", last->detail));
     return story_.as(expired ? kExpiredTransaction : failed != nullptr ? kJobFailed : kRestartLoop);
   }
 
  private:
-  Explanation end(const Trail& trail, const Pattern& pattern) { return story_.say(trail.consequence()).as(pattern); }
+  Explanation end(const Trail& trail, const Pattern& pattern) {
+    return story_.add_text(trail.consequence()).as(pattern);
+  }
 
   /// A sentence with the first file on a node's own disk that Flink did not find; "" if there is none.
   std::string missing_local_file() const {
@@ -108,7 +110,7 @@ class FlinkCause {
     return {};
   }
 
-  void tell_recovery() {
+  void describe_recovery() {
     using enum ProcessEvent::Kind;
     const Time until = restore_ != nullptr ? restore_->at : record_.ending.healed;
     for (const FlinkEvent& each : events_)
@@ -117,12 +119,13 @@ class FlinkCause {
     const std::string saved = completed_ == nullptr ? "" : snapshot_name(*completed_);
     if (completed_ != nullptr)
       story_.note(completed_->at, completed_->node, "completes " + saved)
-          .say(fmt::format("Flink completed {} at {}.", saved, for_people(completed_->at - Time{})));
+          .add_text(fmt::format("Flink completed {} at {}.", saved, for_people(completed_->at - Time{})));
     for (const ProcessEvent& event : record_.events)
       if ((event.kind == kEnded || event.kind == kPaused) && event.at <= until &&
           (completed_ == nullptr || event.at >= completed_->at))
-        story_.show(&event).say(fmt::format("{} was {} at {}.", calls_.name(event.node),
-                                            event.kind == kEnded ? "killed" : "paused", for_people(event.at - Time{})));
+        story_.show(&event).add_text(fmt::format("{} was {} at {}.", calls_.name(event.node),
+                                                 event.kind == kEnded ? "killed" : "paused",
+                                                 for_people(event.at - Time{})));
     if (restore_ == nullptr) return;
     story_.at("at the job's restart at " + to_string(until, 3));
     const std::string source = restore_->number == 0 ? "without a checkpoint"
@@ -130,7 +133,7 @@ class FlinkCause {
                                    ? "from " + saved
                                    : fmt::format("from checkpoint {}", restore_->number);
     story_.note(until, restore_->node, "restarts the job " + source, restore_->number == 0 && completed_ != nullptr)
-        .say(fmt::format("At {}, the job restarted {}.", for_people(until - Time{}), source));
+        .add_text(fmt::format("At {}, the job restarted {}.", for_people(until - Time{}), source));
   }
 
   /// Whether a fault-free run has published a lost result by the time of the first fault. No restart undoes a commit.
@@ -146,7 +149,7 @@ class FlinkCause {
   }
 
   bool was_replayed(const InputEntry& input) const {
-    const std::vector<const Call*> fetches = calls_.deliveries(input);
+    const std::vector<const ClientCall*> fetches = calls_.deliveries(input);
     return !fetches.empty() && fetches.back()->sent() >= restore_->at;
   }
 
@@ -157,7 +160,7 @@ class FlinkCause {
         std::ranges::count_if(copies, [&](const StoredRecord& each) { return each.seen < restore_->at; });
     if (output == nullptr || output->transactional || earlier == 0 || earlier == std::ssize(copies)) return false;
     for (const Batch* batch : trail.batches()) story_.show(batch, batch == trail.batches().back());
-    story_.say("The sink had already made a result visible without a transaction, and the replay wrote it again.");
+    story_.add_text("The sink had already made a result visible without a transaction, and the replay wrote it again.");
     return true;
   }
 
@@ -166,14 +169,16 @@ class FlinkCause {
       // A skipped record also lowers the results of later ones, so look at the first of its partition.
       const InputEntry first{
           .topic = record_.input[index].topic, .partition = record_.input[index].partition, .offset = 0};
-      const Call* const listed = was_replayed(first) ? nullptr : calls_.first("ListOffsets", [&](const Call& call) {
-        const PartitionEntry* const entry = entry_for(call.reply, partition_of(first));
-        return call.sent() >= restore_->at && entry != nullptr && entry->offset > 0;
-      });
+      const ClientCall* const listed =
+          was_replayed(first) ? nullptr : calls_.first("ListOffsets", [&](const ClientCall& call) {
+            const PartitionEntry* const entry = entry_for(call.reply, partition_of(first));
+            return call.sent() >= restore_->at && entry != nullptr && entry->offset > 0;
+          });
       if (listed == nullptr) continue;
       story_.show(listed, true)
-          .say(fmt::format("The source started at the end of {}, offset {}, and skipped the records before it.",
-                           partition_name(partition_of(first)), entry_for(listed->reply, partition_of(first))->offset));
+          .add_text(fmt::format("The source started at the end of {}, offset {}, and skipped the records before it.",
+                                partition_name(partition_of(first)),
+                                entry_for(listed->reply, partition_of(first))->offset));
       return true;
     }
     return false;
@@ -189,9 +194,9 @@ class FlinkCause {
       if (sent && std::ranges::any_of(trail.batches(),
                                       [&](const Batch* each) { return same_producer(*each->call, *expiry.write); }))
         return &expiry;
-      const auto own = expiry.records.find(trail.result().output);
-      if (own == expiry.records.end()) continue;
-      records += own->second;
+      const auto output_records = expiry.records.find(trail.result().output);
+      if (output_records == expiry.records.end()) continue;
+      records += output_records->second;
       if (first == nullptr) first = &expiry;
     }
     if (sent || first == nullptr) return nullptr;
@@ -200,22 +205,22 @@ class FlinkCause {
                : nullptr;
   }
 
-  void tell_expiry(const FlinkCauses::Expiry& expiry) {
-    const Call& refused = *expiry.refused;
+  void describe_expiry(const FlinkCauses::Expiry& expiry) {
+    const ClientCall& refused = *expiry.refused;
     story_.show(expiry.write)
         .show(&refused, true)
-        .say(fmt::format("The sink's commit of the transaction {} {}: it came {} after the first write, and "
-                         "`transaction.timeout.ms` is {}.",
-                         refused.request->transaction, failure_text(refused),
-                         for_people(refused.sent() - expiry.write->sent()), for_people(expiry.timeout)));
+        .add_text(fmt::format("The sink's commit of the transaction {} {}: it came {} after the first write, and "
+                              "`transaction.timeout.ms` is {}.",
+                              refused.request->transaction, failure_text(refused),
+                              for_people(refused.sent() - expiry.write->sent()), for_people(expiry.timeout)));
   }
 
   bool was_buffered(const Trail& trail) {
     if (!trail.names_input() || std::ranges::any_of(trail.batches(), &Batch::accepted)) return false;
-    const std::vector<const Call*> fetches = calls_.deliveries(trail.input());
+    const std::vector<const ClientCall*> fetches = calls_.deliveries(trail.input());
     if (fetches.empty() || was_replayed(trail.input())) return false;
     story_.show(fetches.back(), true)
-        .say(fmt::format(
+        .add_text(fmt::format(
             "The checkpoint covers {}, so the source did not read it again, but its result had not been written.",
             place_text(trail.input())));
     return true;
@@ -245,13 +250,15 @@ std::vector<const FlinkEvent*> effective_restores(const std::vector<FlinkEvent>&
 /// Flink repeats commits after a restore, so a refusal matters only if no attempt has succeeded.
 std::vector<FlinkCauses::Expiry> expired_transactions(const Calls& calls) {
   std::vector<FlinkCauses::Expiry> expired;
-  for (const Call* refused : calls.of("EndTxn")) {
+  for (const ClientCall* refused : calls.of("EndTxn")) {
     if (!commits_transaction(refused) || refused->reply == nullptr || refused->accepted()) continue;
-    const auto is_own = [&](const Call& call) { return call.request->transaction == refused->request->transaction; };
-    const Call* const begun =
-        calls.last("InitProducerId", [&](const Call& call) { return is_own(call) && call.sent() < refused->sent(); });
+    const auto is_own = [&](const ClientCall& call) {
+      return call.request->transaction == refused->request->transaction;
+    };
+    const ClientCall* const begun = calls.last(
+        "InitProducerId", [&](const ClientCall& call) { return is_own(call) && call.sent() < refused->sent(); });
     if (begun == nullptr) continue;
-    const auto follows = [&](const Call& call) {
+    const auto follows = [&](const ClientCall& call) {
       return is_own(call) && call.sent() > begun->sent() && call.accepted();
     };
     FlinkCauses::Expiry expiry{calls.first("Produce", follows), refused,
@@ -321,16 +328,16 @@ Explanation FlinkCauses::swallowed_send(const Trail& trail) const {
       .show(attempts.front())
       .show(&last)
       .note(covering->at, covering->node, "completes " + snapshot_name(*covering), true)
-      .say(fmt::format("The sink in {} sent the {} in a Produce that {}.", calls_.name(last.call->by.node),
-                       trail.name(), failure_text(last)));
+      .add_text(fmt::format("The sink in {} sent the {} in a Produce that {}.", calls_.name(last.call->by.node),
+                            trail.name(), failure_text(last)));
   if (unacknowledged)
-    story.say("With acks=0 there is no reply, so the sink noticed nothing.");
+    story.add_text("With acks=0 there is no reply, so the sink noticed nothing.");
   else
-    story.say(fmt::format("Its producer gave up after {} {}, but the job did not fail.", retries,
-                          retries == 1 ? "retry" : "retries"));
+    story.add_text(fmt::format("Its producer gave up after {} {}, but the job did not fail.", retries,
+                               retries == 1 ? "retry" : "retries"));
   return story
-      .say(fmt::format("Flink completed {} at {}, so no restore reads that record again.", snapshot_name(*covering),
-                       for_people(covering->at - Time{})))
+      .add_text(fmt::format("Flink completed {} at {}, so no restore reads that record again.",
+                            snapshot_name(*covering), for_people(covering->at - Time{})))
       .as(unacknowledged ? kNoAcks : kSwallowedSend);
 }
 

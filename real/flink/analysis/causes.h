@@ -15,8 +15,8 @@ class FlinkCauses {
  public:
   /// A transaction of a sink that timed out before its commit.
   struct Expiry {
-    const Call* write = nullptr;  ///< its first
-    const Call* refused = nullptr;
+    const ClientCall* write = nullptr;  ///< its first
+    const ClientCall* refused = nullptr;
     Duration timeout;
     std::map<std::string, int64_t> records = {};  ///< that it had, by topic
   };

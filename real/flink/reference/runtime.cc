@@ -28,8 +28,8 @@ class FlinkRuntime final : public Runtime {
     });
   }
 
-  std::string adopt_settings(const std::string& trouble, ApplicationSpec& spec) const override {
-    const std::vector<std::string> wanted = flink_properties_in(trouble);
+  std::string adopt_settings(const std::string& problem, ApplicationSpec& spec) const override {
+    const std::vector<std::string> wanted = flink_properties_in(problem);
     if (wanted.empty()) return {};
     spec.flink.properties.insert(spec.flink.properties.end(), wanted.begin(), wanted.end());
     spec.flink.taskmanagers = spec.flink.facts.taskmanagers;

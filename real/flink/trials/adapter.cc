@@ -77,7 +77,7 @@ class FlinkFaultAdapter final : public FaultAdapter {
     if (searched_job(scenario) == nullptr || scenario.faults.faults.empty() || !run.record ||
         std::ranges::none_of(run.result.findings, has_more_than_duplicates))
       return;
-    settings.tell("A fault has changed the results. Checking whether a burst of input alone does that.");
+    settings.report_progress("A fault has changed the results. Checking whether a burst of input alone does that.");
     SearchSettings burst = settings;
     burst.options.burst = true;
     const bool passed = passes_without_faults(without_faults_and_limits(scenario), burst, run.result.seed);

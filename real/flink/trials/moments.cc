@@ -227,15 +227,16 @@ class FlinkMoments {
 
 /// A source task without a partition would hold the watermarks back, and we would have caused that.
 uint32_t other_parallelism(const ApplicationSpec& spec) {
-  const uint32_t own = std::min(spec.flink.facts.parallelism, 127U);
-  const auto has_more = [&](const Sample& each) { return each.partitions() > own; };
-  const uint32_t other =
-      std::ranges::all_of(read_input(spec).value_or(std::vector<Sample>()), has_more) ? own + 1 : own - 1;
+  const uint32_t current_parallelism = std::min(spec.flink.facts.parallelism, 127U);
+  const auto has_more = [&](const Sample& each) { return each.partitions() > current_parallelism; };
+  const uint32_t other = std::ranges::all_of(read_input(spec).value_or(std::vector<Sample>()), has_more)
+                             ? current_parallelism + 1
+                             : current_parallelism - 1;
   // The committer of a file or lakehouse sink joins its chain only at parallelism 1. That changes the ids of the
   // operators, which SQL cannot set.
   const bool has_committer =
       !std::ranges::all_of(spec.outputs, [&](const OutputSpec& each) { return spec.is_topic(each); });
-  return spec.flink.is_sql() && has_committer && std::min(own, other) == 1 ? 0 : other;
+  return spec.flink.is_sql() && has_committer && std::min(current_parallelism, other) == 1 ? 0 : other;
 }
 
 void add_flink_moments(const SearchSubject& subject, FaultTable& table) { FlinkMoments(subject, table).add_all(); }

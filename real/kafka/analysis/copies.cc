@@ -12,10 +12,10 @@ namespace {
 
 /// A client also retries when it was paused past its timeout, or when its connection broke before it read the reply.
 bool is_needless(const Calls& calls, const ResultPair& copies) {
-  const Call* const first = calls.writer_of(copies.first.output, copies.first.offset);
-  const Call* const second = calls.writer_of(copies.second.output, copies.second.offset);
+  const ClientCall* const first = calls.writer_of(copies.first.output, copies.first.offset);
+  const ClientCall* const second = calls.writer_of(copies.second.output, copies.second.offset);
   if (first == nullptr || second == nullptr || first->request->connection != second->request->connection) return false;
-  const std::vector<const Call*> deliveries = calls.deliveries(calls.record().input[copies.first.input]);
+  const std::vector<const ClientCall*> deliveries = calls.deliveries(calls.record().input[copies.first.input]);
   if (deliveries.size() != 1 || deliveries.front()->by != first->by) return false;
   const Time fetched = deliveries.front()->done();
   const ProcessEvent* const pause = calls.event_of(first->by, ProcessEvent::Kind::kPaused, deliveries.front()->sent());
@@ -26,7 +26,7 @@ bool is_needless(const Calls& calls, const ResultPair& copies) {
            calls.record().header.nodes[event.node].kind() == NodeKind::kBroker;
   });
   const auto has_failed_call = [&](std::string_view api) {
-    return std::ranges::any_of(calls.sent_by(first->by, api, {fetched, second->sent()}), [&](const Call* call) {
+    return std::ranges::any_of(calls.sent_by(first->by, api, {fetched, second->sent()}), [&](const ClientCall* call) {
       return call->sent() < second->sent() && may_have_failed(*call);
     });
   };

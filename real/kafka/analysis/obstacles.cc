@@ -85,7 +85,7 @@ std::optional<Obstacle> unread_partitions(const Activity& activity, const std::s
 
 class BacklogReview {
  public:
-  BacklogReview(const Activity& activity, const Survey& survey, TimeSpan period)
+  BacklogReview(const Activity& activity, const ProgressSurvey& survey, TimeSpan period)
       : activity_(activity), survey_(survey), period_(period) {}
 
   std::optional<Obstacle> unowned_input() const {
@@ -183,7 +183,7 @@ class BacklogReview {
   }
 
   const Activity& activity_;
-  const Survey& survey_;
+  const ProgressSurvey& survey_;
   TimeSpan period_;
 };
 
@@ -205,7 +205,8 @@ Unreadiness KafkaTracker::unreadiness(const Activity& activity, const std::vecto
   return {.unsettled = unsettled_group(activity, now), .late = unread_partitions(activity, unread, now)};
 }
 
-std::optional<Obstacle> KafkaTracker::backlog(const Activity& activity, const Survey& survey, TimeSpan period) const {
+std::optional<Obstacle> KafkaTracker::backlog(const Activity& activity, const ProgressSurvey& survey,
+                                              TimeSpan period) const {
   const BacklogReview review(activity, survey, period);
   if (std::optional<Obstacle> found = review.unowned_input()) return found;
   if (!survey.unanswered_groups.empty())

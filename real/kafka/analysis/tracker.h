@@ -18,7 +18,8 @@ class KafkaTracker : public Tracker {
   void apply(const Exchange& exchange) override;
   /// Each of `inputs` needs an owner that fetches it, in a group that has settled.
   Unreadiness unreadiness(const Activity& activity, const std::vector<TopicPartition>& inputs, Time now) const override;
-  std::optional<Obstacle> backlog(const Activity& activity, const Survey& survey, TimeSpan period) const override;
+  std::optional<Obstacle> backlog(const Activity& activity, const ProgressSurvey& survey,
+                                  TimeSpan period) const override;
 
  protected:
   // For an engine that reads from Kafka, and keeps its results until a checkpoint.

@@ -24,7 +24,7 @@ class DuplicateReview {
 
   Explanation explain() {
     // A zombie's copy may be the later one, so the order is that of the fetches.
-    std::array<const Call*, 2> fetches{delivery_for(*writers_[0]), delivery_for(*writers_[1])};
+    std::array<const ClientCall*, 2> fetches{delivery_for(*writers_[0]), delivery_for(*writers_[1])};
     if (fetches[0] == nullptr || fetches[1] == nullptr) return std::nullopt;
     if (fetches[0] == fetches[1]) return plain_retry(fetches[0]);
     if (fetches[1]->done() < fetches[0]->done()) {
@@ -40,27 +40,29 @@ class DuplicateReview {
  private:
   const std::string& name_of_writer(size_t which) const { return calls_.name(writers_[which]->by.node); }
 
-  const Call* delivery_for(const Call& writer) const { return calls_.delivery_to(writer.by, input_, writer.sent()); }
+  const ClientCall* delivery_for(const ClientCall& writer) const {
+    return calls_.delivery_to(writer.by, input_, writer.sent());
+  }
 
-  Explanation plain_retry(const Call* fetch) {
+  Explanation plain_retry(const ClientCall* fetch) {
     const Batch& first = *batches_[0];
     if (writers_[0] == writers_[1] || !may_have_failed(*first.call)) return std::nullopt;
     if (first.answer != nullptr && first.answer->error == 0 && first.call->reply->any_error() != 0) return std::nullopt;
     return story_.show(fetch)
         .show(&first)
         .show(batches_[1], true)
-        .say(fmt::format("{0} fetched {1}. The Produce with its result {2}, although the broker wrote it. {0} "
-                         "sent it again {3}, and the broker wrote it again.",
-                         name_of_writer(1), place_text(input_), failure_text(first),
-                         writers_[1]->request->producer_id < 0 ? "without a producer id" : "as a new write"))
+        .add_text(fmt::format("{0} fetched {1}. The Produce with its result {2}, although the broker wrote it. {0} "
+                              "sent it again {3}, and the broker wrote it again.",
+                              name_of_writer(1), place_text(input_), failure_text(first),
+                              writers_[1]->request->producer_id < 0 ? "without a producer id" : "as a new write"))
         .as(kPlainRetry);
   }
 
   /// The EndTxn that has committed a write, and the request that has added the input's offset to it; each may be null.
-  std::pair<const Call*, const Call*> commit_of(const Call& write) const {
-    const Call* const end = calls_.transaction_end(write);
+  std::pair<const ClientCall*, const ClientCall*> commit_of(const ClientCall& write) const {
+    const ClientCall* const end = calls_.transaction_end(write);
     if (!commits_transaction(end)) return {};
-    return {end, calls_.commit_beyond(input_, [&](const Call& call) {
+    return {end, calls_.commit_beyond(input_, [&](const ClientCall& call) {
               return call.api() == "TxnOffsetCommit" && same_producer(call, write) &&
                      calls_.transaction_end(call) == end;
             })};
@@ -78,9 +80,9 @@ class DuplicateReview {
   }
 
   Explanation replay() {
-    const Call& write = *writers_[0];
+    const ClientCall& write = *writers_[0];
     const auto [end, offsets] = commit_of(write);
-    const Call* const asked = calls_.last("OffsetFetch", [&](const Call& call) {
+    const ClientCall* const asked = calls_.last("OffsetFetch", [&](const ClientCall& call) {
       return call.by == fetches_[1]->by && call.done() <= fetches_[1]->done() && call.sent() > fetches_[0]->done() &&
              entry_for(call.reply, partition_) != nullptr;
     });
@@ -94,11 +96,11 @@ class DuplicateReview {
     return story_.show(offsets)
         .show(asked, true)
         .show(end)
-        .say(fmt::format("{} had added offset {} of {} to its transaction, but had not ended it when it lost the "
-                         "partition.",
-                         name_of_writer(0), entry_for(offsets->request, partition_)->offset,
-                         partition_name(partition_)))
-        .say(fmt::format(
+        .add_text(fmt::format("{} had added offset {} of {} to its transaction, but had not ended it when it lost the "
+                              "partition.",
+                              name_of_writer(0), entry_for(offsets->request, partition_)->offset,
+                              partition_name(partition_)))
+        .add_text(fmt::format(
             "{} asked for the committed offset without waiting for open transactions, got an older one, and "
             "processed offset {} again. Both transactions were committed.",
             name_of_writer(1), input_.offset))
@@ -107,10 +109,10 @@ class DuplicateReview {
 
   /// Both may also fetch the record long after the new owner has taken over, in either order.
   Explanation late_zombie(size_t which) {
-    const Call& write = *writers_[which];
-    const std::pair<const Call*, const Call*> commit = commit_of(write);
+    const ClientCall& write = *writers_[which];
+    const std::pair<const ClientCall*, const ClientCall*> commit = commit_of(write);
     if (commit.second == nullptr) return std::nullopt;
-    const Call* const assigned = calls_.last("SyncGroup", [&](const Call& call) {
+    const ClientCall* const assigned = calls_.last("SyncGroup", [&](const ClientCall& call) {
       return call.acknowledged() && call.done() <= commit.second->sent() && call.reply->assignment &&
              std::ranges::any_of(*call.reply->assignment, [&](const PartitionEntry& each) {
                return TopicPartition{each.topic, each.partition} == partition_;
@@ -121,31 +123,32 @@ class DuplicateReview {
     return zombie(which, *commit.second, commit.first, nullptr);
   }
 
-  Explanation zombie(size_t which, const Call& offsets, const Call* end, const Call* asked) {
+  Explanation zombie(size_t which, const ClientCall& offsets, const ClientCall* end, const ClientCall* asked) {
     if (offsets.request->epoch >= 0) return std::nullopt;
-    const Call* const with_generation = calls_.first(
-        "TxnOffsetCommit", [&](const Call& call) { return call.by == offsets.by && call.request->epoch >= 0; });
+    const ClientCall* const with_generation = calls_.first(
+        "TxnOffsetCommit", [&](const ClientCall& call) { return call.by == offsets.by && call.request->epoch >= 0; });
     return story_.about(offsets.by.node)
         .show(asked)
         .show(&offsets, true)
         .show(end)
-        .say(fmt::format(
+        .add_text(fmt::format(
             "{0} had lost {1} to {2}, and both processed offset {3}. {0} still committed its transaction: "
             "its TxnOffsetCommit named no generation and no member, so the coordinator could not refuse it.",
             name_of_writer(which), partition_name(partition_), name_of_writer(1 - which), input_.offset))
         .as(with_generation != nullptr ? kForgetfulZombie : kUnfencedZombie);
   }
 
-  Explanation without_offset(const Call* end, const Call* asked) {
-    const Call& write = *writers_[0];
+  Explanation without_offset(const ClientCall* end, const ClientCall* asked) {
+    const ClientCall& write = *writers_[0];
     const bool transactional = !write.request->transaction.empty();
     if (transactional) story_.show(end, true);
     return story_.show(end_before_replay(), !transactional)
         .show(asked)
-        .say(fmt::format("{} wrote the result of {} {}.", name_of_writer(0), place_text(input_),
-                         transactional ? "in a transaction, and committed that without the record's offset"
-                                       : "outside any transaction, so it was visible before its offset was committed"))
-        .say(fmt::format("{} fetched the record again, and wrote the result a second time.", name_of_writer(1)))
+        .add_text(fmt::format("{} wrote the result of {} {}.", name_of_writer(0), place_text(input_),
+                              transactional
+                                  ? "in a transaction, and committed that without the record's offset"
+                                  : "outside any transaction, so it was visible before its offset was committed"))
+        .add_text(fmt::format("{} fetched the record again, and wrote the result a second time.", name_of_writer(1)))
         .as(kOffsetOutsideTransaction);
   }
 
@@ -153,8 +156,8 @@ class DuplicateReview {
   const InputEntry& input_;
   TopicPartition partition_;
   std::array<const Batch*, 2> batches_;
-  std::array<const Call*, 2> writers_;
-  std::array<const Call*, 2> fetches_{};  // that led to the writes
+  std::array<const ClientCall*, 2> writers_;
+  std::array<const ClientCall*, 2> fetches_{};  // that led to the writes
   Story story_;
 };
 

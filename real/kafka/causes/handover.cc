@@ -12,10 +12,10 @@ constexpr Duration kCommitBeforeLeaving = 200_ms;
 /// A cooperative rebalance needs a second round, and with it a heartbeat, until the next owner has the partition.
 constexpr Duration kLongestHandover = 15_s;
 
-const Call* first_group_change(const Calls& calls, Incarnation process, TimeSpan period) {
-  const Call* first = nullptr;
+const ClientCall* first_group_change(const Calls& calls, Incarnation process, TimeSpan period) {
+  const ClientCall* first = nullptr;
   for (const std::string_view api : {"JoinGroup", "LeaveGroup", "ConsumerGroupHeartbeat"})
-    for (const Call* call : calls.sent_by(process, api, period)) {
+    for (const ClientCall* call : calls.sent_by(process, api, period)) {
       const bool changes = api != "ConsumerGroupHeartbeat" || (call->reply != nullptr && call->reply->assignment);
       if (changes && (first == nullptr || call->sent() < first->sent())) first = call;
     }
@@ -23,9 +23,10 @@ const Call* first_group_change(const Calls& calls, Incarnation process, TimeSpan
 }
 
 /// When the run of failed heartbeats before `step` began.
-Time notice_of(const Calls& calls, const Call& step) {
+Time notice_of(const Calls& calls, const ClientCall& step) {
   Time noticed = step.sent() - kCommitBeforeLeaving;
-  const std::span<const Call* const> heartbeats = calls.sent_by(step.by, "Heartbeat", {kWholeRun.from, step.sent()});
+  const std::span<const ClientCall* const> heartbeats =
+      calls.sent_by(step.by, "Heartbeat", {kWholeRun.from, step.sent()});
   for (auto each = heartbeats.rbegin(); each != heartbeats.rend(); ++each) {
     if ((*each)->reply == nullptr || (*each)->reply->error == 0 || (*each)->done() + kLongestHandover < step.sent())
       break;
@@ -36,22 +37,23 @@ Time notice_of(const Calls& calls, const Call& step) {
 
 }  // namespace
 
-std::optional<Handover> handover_of(const Calls& calls, const Call& commit, const InputEntry& input, TimeSpan period) {
-  const Call* const step = first_group_change(calls, commit.by, period);
+std::optional<Handover> handover_of(const Calls& calls, const ClientCall& commit, const InputEntry& input,
+                                    TimeSpan period) {
+  const ClientCall* const step = first_group_change(calls, commit.by, period);
   if (step == nullptr) return std::nullopt;
   const TopicPartition partition = partition_of(input);
-  const Call* const lookup = calls.first("OffsetFetch", [&](const Call& call) {
+  const ClientCall* const lookup = calls.first("OffsetFetch", [&](const ClientCall& call) {
     const PartitionEntry* const answer =
         call.done() >= std::max(step->sent(), commit.sent()) ? entry_for(call.reply, partition) : nullptr;
     return answer != nullptr && answer->offset > input.offset && call.request->group == commit.request->group;
   });
   if (lookup == nullptr || lookup->sent() > step->sent() + kLongestHandover) return std::nullopt;
   // The process may have kept the partition in one rebalance, and lost it in the next.
-  const Call* const last = first_group_change(
+  const ClientCall* const last = first_group_change(
       calls, commit.by, {std::max(step->sent(), commit.sent() - kCommitBeforeLeaving), lookup->sent()});
   const bool is_later = last != nullptr && last->sent() > step->sent() + kCommitBeforeLeaving;
-  const Call& own = is_later ? *last : *step;
-  return Handover{notice_of(calls, own), &own, lookup};
+  const ClientCall& group_change = is_later ? *last : *step;
+  return Handover{notice_of(calls, group_change), &group_change, lookup};
 }
 
 }  // namespace wavetank::real

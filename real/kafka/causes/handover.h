@@ -8,13 +8,14 @@
 namespace wavetank::real {
 
 struct Handover {
-  Time noticed;                  ///< from then on, a commit can belong to the rebalance
-  const Call* step = nullptr;    ///< with which the process joined again, left, or got another assignment
-  const Call* lookup = nullptr;  ///< the OffsetFetch of the next owner, which may be the same process
+  Time noticed;                        ///< from then on, a commit can belong to the rebalance
+  const ClientCall* step = nullptr;    ///< with which the process joined again, left, or got another assignment
+  const ClientCall* lookup = nullptr;  ///< the OffsetFetch of the next owner, which may be the same process
 };
 
 /// The first rebalance that the sender of `commit` took part in within `period`, if the partition's next owner then
 /// resumed beyond `input`.
-std::optional<Handover> handover_of(const Calls& calls, const Call& commit, const InputEntry& input, TimeSpan period);
+std::optional<Handover> handover_of(const Calls& calls, const ClientCall& commit, const InputEntry& input,
+                                    TimeSpan period);
 
 }  // namespace wavetank::real

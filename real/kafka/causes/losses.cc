@@ -25,7 +25,7 @@ constexpr int64_t kFewRecords = 50;
 class LossReview {
  public:
   /// `commit` is the first one beyond the input record after `fetch`.
-  LossReview(const Trail& trail, const Call& fetch, const Call& commit)
+  LossReview(const Trail& trail, const ClientCall& fetch, const ClientCall& commit)
       : trail_(trail),
         calls_(trail.calls()),
         input_(trail.input()),
@@ -57,7 +57,7 @@ class LossReview {
 
  private:
   Explanation blocked_output() { return trail_.is_in_topic() ? blocked_topic() : blocked_service(); }
-  int64_t offset_in(const Call& call) const { return entry_for(call.request, partition_of(input_))->offset; }
+  int64_t offset_in(const ClientCall& call) const { return entry_for(call.request, partition_of(input_))->offset; }
   const std::string& worker() const { return calls_.name(commit_.by.node); }
 
   /// The process ended between a plain commit of the offset and the end of the result's transaction.
@@ -65,49 +65,50 @@ class LossReview {
     if (end_ == nullptr || commit_.api() != "OffsetCommit" || batch.call->request->transaction.empty() ||
         calls_.transaction_end(*batch.call) != nullptr)
       return std::nullopt;
-    story_.show(&batch).say(fmt::format("{} fetched {}, and sent its result in a transaction that never committed.",
-                                        worker(), place_text(input_)));
+    story_.show(&batch).add_text(fmt::format(
+        "{} fetched {}, and sent its result in a transaction that never committed.", worker(), place_text(input_)));
     return early_commit(kEarlyCommit, true);
   }
 
   Explanation failed_write(const Batch& batch) {
-    const Call& write = *batch.call;
+    const ClientCall& write = *batch.call;
     const bool unacknowledged = write.request->field("Acks") == "0";
     story_.show(&batch, unacknowledged)
-        .say(fmt::format("{} fetched {}, and sent its result in a Produce that {}.", worker(), place_text(input_),
-                         failure_text(batch)));
+        .add_text(fmt::format("{} fetched {}, and sent its result in a Produce that {}.", worker(), place_text(input_),
+                              failure_text(batch)));
     if (unacknowledged)
       return story_.show(&commit_)
-          .say(fmt::format("With acks=0 there is no reply, so {} noticed nothing and committed offset {}.", worker(),
-                           offset_in(commit_)))
+          .add_text(fmt::format("With acks=0 there is no reply, so {} noticed nothing and committed offset {}.",
+                                worker(), offset_in(commit_)))
           .as(kNoAcks);
     // Offsets in a transaction count only from its end, so the failure may follow the TxnOffsetCommit.
-    if (const Call* const end = calls_.transaction_end(commit_); end != nullptr && end == calls_.transaction_end(write))
+    if (const ClientCall* const end = calls_.transaction_end(commit_);
+        end != nullptr && end == calls_.transaction_end(write))
       return story_.show(&commit_)
           .show(end, true)
-          .say(fmt::format("{} committed the transaction with offset {}, and without that result.", worker(),
-                           offset_in(commit_)))
+          .add_text(fmt::format("{} committed the transaction with offset {}, and without that result.", worker(),
+                                offset_in(commit_)))
           .as(kIncompleteTransaction);
     const Time failed = write.reply != nullptr ? write.done() + write.reply->delay : write.sent() + kLongestLinger;
     const bool gave_up = end_ == nullptr || (write.reply != nullptr && end_->at > failed + kLongestBackoff);
     if (!gave_up || failed > commit_.sent()) return early_commit(kEarlyCommit, !gave_up);
     return story_.show(&commit_, true)
-        .say(fmt::format("{} then committed offset {} and kept running, but never wrote the result.", worker(),
-                         offset_in(commit_)))
-        .say(quote_log(trail_, commit_.by.node, {write.sent(), commit_.sent()}))
+        .add_text(fmt::format("{} then committed offset {} and kept running, but never wrote the result.", worker(),
+                              offset_in(commit_)))
+        .add_text(quote_log(trail_, commit_.by.node, {write.sent(), commit_.sent()}))
         .as(kIgnoredSendFailure);
   }
 
   /// Nothing passes a connection after a lost request, and without replies the client goes on writing into it.
   Explanation behind_lost_write() {
-    const std::span<const Call* const> writes =
+    const std::span<const ClientCall* const> writes =
         calls_.sent_by(commit_.by, "Produce", {kWholeRun.from, fetch_.done() + kLongestLinger});
     if (!trail_.is_in_topic() || writes.empty() || writes.back()->arrived() ||
         writes.back()->request->field("Acks") != "0")
       return std::nullopt;
     return story_.show(writes.back(), true)
         .show(&commit_)
-        .say(
+        .add_text(
             fmt::format("{0} fetched {1}. Its last Produce was lost, and no other got through. With acks=0 there is no "
                         "reply, so {0} noticed nothing and committed offset {2}.",
                         worker(), place_text(input_), offset_in(commit_)))
@@ -115,24 +116,24 @@ class LossReview {
   }
 
   /// The first Fetch of the partition by another process from `since` on; null if there is none.
-  const Call* successors_fetch(Time since) const {
-    const std::span<const Call* const> fetches = calls_.of("Fetch");
+  const ClientCall* successors_fetch(Time since) const {
+    const std::span<const ClientCall* const> fetches = calls_.of("Fetch");
     const TopicPartition partition = partition_of(input_);
-    for (auto each = std::ranges::lower_bound(fetches, since, {}, &Call::sent); each != fetches.end(); ++each)
+    for (auto each = std::ranges::lower_bound(fetches, since, {}, &ClientCall::sent); each != fetches.end(); ++each)
       if ((*each)->by != commit_.by && entry_for((*each)->request, partition) != nullptr) return *each;
     return nullptr;
   }
 
   Explanation early_commit(const Pattern& pattern, bool interrupted) {
     story_.show(&commit_, true)
-        .say(fmt::format("{} committed offset {} of {} before the result of offset {} was written.", worker(),
-                         offset_in(commit_), partition_name(partition_of(input_)), input_.offset));
+        .add_text(fmt::format("{} committed offset {} of {} before the result of offset {} was written.", worker(),
+                              offset_in(commit_), partition_name(partition_of(input_)), input_.offset));
     if (!interrupted) return story_.as(pattern);
-    const Call* const resumed = successors_fetch(end_->at);
+    const ClientCall* const resumed = successors_fetch(end_->at);
     const std::string sequel =
         resumed == nullptr ? ""
                            : fmt::format(", and {} resumed at {}", calls_.name(resumed->by.node), offset_in(*resumed));
-    return story_.show(end_).show(resumed).say(fmt::format("It {}{}.", ending_text(*end_), sequel)).as(pattern);
+    return story_.show(end_).show(resumed).add_text(fmt::format("It {}{}.", ending_text(*end_), sequel)).as(pattern);
   }
 
   /// The rebalance in which the running process lost the partition while the record was next in line.
@@ -152,10 +153,11 @@ class LossReview {
     const OutputTrace::Sequence& written = trail_.written_by(commit_.by);
     for (auto each = std::make_reverse_iterator(written.lower_bound(input_.offset));
          each != written.rend() && each->first + kFewRecords >= input_.offset; ++each) {
-      const Neighbour& own = *each->second;
-      const Call* const commit = commit_after(calls_, *own.fetch, *own.input);
-      const bool answered = own.writer != nullptr && own.writer->reply != nullptr;
-      const Time safe = answered ? own.writer->done() + own.writer->reply->delay : own.written() - kPollingDelay;
+      const Neighbour& neighbour = *each->second;
+      const ClientCall* const commit = commit_after(calls_, *neighbour.fetch, *neighbour.input);
+      const bool answered = neighbour.writer != nullptr && neighbour.writer->reply != nullptr;
+      const Time safe =
+          answered ? neighbour.writer->done() + neighbour.writer->reply->delay : neighbour.written() - kPollingDelay;
       if (commit != nullptr && commit->api() == "OffsetCommit" && commit->sent() < safe) return true;
     }
     return false;
@@ -180,14 +182,16 @@ class LossReview {
         .show(handover.lookup);
     if (is_habit)
       return story_
-          .say(fmt::format("{} committed offset {} of {} before the result of offset {} was written. It gave up the "
-                           "partition in a rebalance, and {}",
-                           worker(), offset_in(commit_), partition, input_.offset, sequel))
+          .add_text(
+              fmt::format("{} committed offset {} of {} before the result of offset {} was written. It gave up the "
+                          "partition in a rebalance, and {}",
+                          worker(), offset_in(commit_), partition, input_.offset, sequel))
           .as(kEarlyCommit);
     return story_
-        .say(fmt::format("{0} fetched {1}, and had not sent its result when the group rebalanced. {0} committed offset "
-                         "{2} when it gave up {3}, and kept running, but never wrote the result. {4}",
-                         worker(), place_text(input_), offset_in(commit_), partition, sequel))
+        .add_text(
+            fmt::format("{0} fetched {1}, and had not sent its result when the group rebalanced. {0} committed offset "
+                        "{2} when it gave up {3}, and kept running, but never wrote the result. {4}",
+                        worker(), place_text(input_), offset_in(commit_), partition, sequel))
         .as(kDroppedAtRebalance);
   }
 
@@ -201,7 +205,7 @@ class LossReview {
     if (!slowest) return is_still_buffered(*next) ? early_commit(kEarlyCommit, true) : std::nullopt;
     if (end_->at - fetch_.done() > *slowest * 2) return std::nullopt;
     story_.show(next->writer)
-        .say(fmt::format(
+        .add_text(fmt::format(
             "{} fetched {}, and finished offset {} first. Other records were also overtaken, and took up to {}.",
             worker(), place_text(input_), next->input->offset, for_people(*slowest)));
     return early_commit(kUnfinishedWork, true);
@@ -210,7 +214,7 @@ class LossReview {
   /// Whether the process can have dropped the record before it ended, so that its end explains nothing.
   bool may_have_given_up() const {
     std::set<NodeId> services;
-    for (const Call* call : service_calls(calls_, commit_.by, kWholeRun)) services.insert(call->request->server);
+    for (const ClientCall* call : service_calls(calls_, commit_.by, kWholeRun)) services.insert(call->request->server);
     return end_->at > commit_.sent() + kLongestBackoff ||
            std::ranges::any_of(services, [&](NodeId service) { return outage_of(service, turn()) != nullptr; });
   }
@@ -240,17 +244,17 @@ class LossReview {
 
   /// The first process must have ended within this record: it had finished the one before, and no later one.
   Explanation skipped_on_replay() {
-    const Call& earlier = *calls_.deliveries(input_).front();
+    const ClientCall& earlier = *calls_.deliveries(input_).front();
     const ProcessEvent* const end = earlier.by != commit_.by ? calls_.end_of(earlier.by) : nullptr;
     const Neighbour* const redone = trail_.adjacent(commit_.by, false);
     const Neighbour* const finished = trail_.adjacent(earlier.by, false);
     if (end == nullptr || trail_.adjacent(earlier.by, true) != nullptr ||
         (redone != nullptr && (finished == nullptr || finished->input->offset < redone->input->offset)))
       return std::nullopt;
-    const std::span<const Call* const> before = service_calls(calls_, earlier.by, {earlier.done()});
-    const std::span<const Call* const> after = service_calls(calls_, commit_.by, {fetch_.done(), commit_.sent()});
+    const std::span<const ClientCall* const> before = service_calls(calls_, earlier.by, {earlier.done()});
+    const std::span<const ClientCall* const> after = service_calls(calls_, commit_.by, {fetch_.done(), commit_.sent()});
     if (before.empty() || after.empty() ||
-        std::ranges::any_of(after, [](const Call* each) { return may_have_failed(*each); }))
+        std::ranges::any_of(after, [](const ClientCall* each) { return may_have_failed(*each); }))
       return std::nullopt;
     const NodeId service = before.back()->request->server;
     if (outage_of(service, {earlier.done(), commit_.sent()}) != nullptr) return std::nullopt;
@@ -260,9 +264,10 @@ class LossReview {
         .show(end, true)
         .show(after.front())
         .show(&commit_)
-        .say(fmt::format("{} fetched {}, began to exchange requests with {}, and {} before it had committed.",
-                         calls_.name(earlier.by.node), place_text(input_), calls_.name(service), ending_text(*end)))
-        .say(fmt::format(
+        .add_text(fmt::format("{} fetched {}, began to exchange requests with {}, and {} before it had committed.",
+                              calls_.name(earlier.by.node), place_text(input_), calls_.name(service),
+                              ending_text(*end)))
+        .add_text(fmt::format(
             "{} fetched the record again, asked {}, and committed offset {}, but the result was never written.",
             worker(), calls_.name(service), offset_in(commit_)))
         .as(kSkippedOnReplay);
@@ -278,10 +283,10 @@ class LossReview {
 
   Explanation blocked(const std::string& reason, TimeSpan period) {
     return story_.show(&commit_, true)
-        .say(fmt::format("{0} fetched {1}. When that record had its turn, {2}. {0} committed offset {3} and kept "
-                         "running, but never wrote the result.",
-                         worker(), place_text(input_), reason, offset_in(commit_)))
-        .say(quote_log(trail_, commit_.by.node, period))
+        .add_text(fmt::format("{0} fetched {1}. When that record had its turn, {2}. {0} committed offset {3} and kept "
+                              "running, but never wrote the result.",
+                              worker(), place_text(input_), reason, offset_in(commit_)))
+        .add_text(quote_log(trail_, commit_.by.node, period))
         .as(kBlockedOutput);
   }
 
@@ -290,7 +295,7 @@ class LossReview {
     const TimeSpan period = turn();
     const Batch* ahead = nullptr;
     for (const Batch& batch : calls_.batches()) {
-      const Call& write = *batch.call;
+      const ClientCall& write = *batch.call;
       if (write.by != commit_.by || batch.partition.topic != trail_.result().output || write.sent() >= period.to ||
           write.request->field("Acks") == "0")
         continue;
@@ -310,8 +315,10 @@ class LossReview {
 
   Explanation blocked_service() {
     const TimeSpan period = turn();
-    const std::span<const Call* const> all = service_calls(calls_, commit_.by, {Time{}});
-    const auto goes_elsewhere = [&](const Call* each) { return each->request->server != all.front()->request->server; };
+    const std::span<const ClientCall* const> all = service_calls(calls_, commit_.by, {Time{}});
+    const auto goes_elsewhere = [&](const ClientCall* each) {
+      return each->request->server != all.front()->request->server;
+    };
     if (all.empty() || std::ranges::any_of(all, goes_elsewhere) || trail_.trace().longest_overtaken)
       return std::nullopt;
     const std::string& service = calls_.name(all.front()->request->server);
@@ -320,7 +327,7 @@ class LossReview {
       const bool refuses = outage->kind == ProcessEvent::Kind::kStopping && is_endpoint(calls_.record(), outage->node);
       return blocked(service + (refuses ? " answered 503" : " was unavailable"), period);
     }
-    for (const Call* call : service_calls(calls_, commit_.by, period))
+    for (const ClientCall* call : service_calls(calls_, commit_.by, period))
       if (!call->acknowledged()) {
         story_.show(call);
         return blocked(fmt::format("a request to {} {}", service, failure_text(*call)), period);
@@ -331,8 +338,8 @@ class LossReview {
   const Trail& trail_;
   const Calls& calls_;
   const InputEntry& input_;
-  const Call& fetch_;
-  const Call& commit_;
+  const ClientCall& fetch_;
+  const ClientCall& commit_;
   const ProcessEvent* end_;  // of the committing process; null: it kept running
   Story story_;
 };
@@ -343,9 +350,9 @@ Explanation explain_loss(const Trail& trail) {
   if (!trail.is(DamagedResult::Kind::kLost) || !trail.owns_inputs() || !trail.result().idempotency_key.empty())
     return std::nullopt;
   // An earlier commit has lost nothing if the record was delivered and committed again.
-  const std::vector<const Call*> fetches = trail.calls().deliveries(trail.input());
+  const std::vector<const ClientCall*> fetches = trail.calls().deliveries(trail.input());
   for (auto fetch = fetches.rbegin(); fetch != fetches.rend(); ++fetch)
-    if (const Call* const commit = commit_after(trail.calls(), **fetch, trail.input()))
+    if (const ClientCall* const commit = commit_after(trail.calls(), **fetch, trail.input()))
       return LossReview(trail, **fetch, *commit).explain();
   return std::nullopt;
 }

@@ -24,31 +24,33 @@ bool is_file_of_runtime(const std::string& file) {
 }  // namespace
 
 ReplayReview::ReplayReview(const Calls& calls) : calls_(calls) {
-  for (const Call& call : calls.all())
+  for (const ClientCall& call : calls.all())
     if (call.acknowledged() && call.reply->assignment) assignments_[call.by].push_back(call.done());
   for (auto& entry : assignments_) std::ranges::sort(entry.second);
-  for (const Call* fetch : calls.of("Fetch"))
+  for (const ClientCall* fetch : calls.of("Fetch"))
     for (const PartitionEntry& asked : fetch->request->partitions) {
-      std::vector<Position>& own = positions_[{fetch->by, {asked.topic, asked.partition}}];
-      const bool jumps = own.empty() || asked.offset < own.back().offset;
-      own.push_back({fetch, asked.offset, jumps ? own.size() : own.back().jump});
+      std::vector<Position>& fetch_positions = positions_[{fetch->by, {asked.topic, asked.partition}}];
+      const bool jumps = fetch_positions.empty() || asked.offset < fetch_positions.back().offset;
+      fetch_positions.push_back({fetch, asked.offset, jumps ? fetch_positions.size() : fetch_positions.back().jump});
     }
 }
 
 /// From one assignment of a process to its next. A process without a group has a single one.
 TimeSpan ReplayReview::tenure_at(Incarnation process, Time at) const {
-  const auto own = assignments_.find(process);
-  if (own == assignments_.end()) return kWholeRun;
-  const auto next = std::ranges::upper_bound(own->second, at);
-  return {next == own->second.begin() ? kWholeRun.from : next[-1], next == own->second.end() ? Time::never() : *next};
+  const auto process_assignments = assignments_.find(process);
+  if (process_assignments == assignments_.end()) return kWholeRun;
+  const auto next = std::ranges::upper_bound(process_assignments->second, at);
+  return {next == process_assignments->second.begin() ? kWholeRun.from : next[-1],
+          next == process_assignments->second.end() ? Time::never() : *next};
 }
 
 /// The OffsetFetch by which the consumer has learnt where to start; later ones only watch its lag. If it reads the
 /// partition for several groups, that with the lowest offset.
-const Call* ReplayReview::first_lookup(const Call& delivery, const TopicPartition& partition, TimeSpan tenure) const {
+const ClientCall* ReplayReview::first_lookup(const ClientCall& delivery, const TopicPartition& partition,
+                                             TimeSpan tenure) const {
   std::set<std::string> groups;
-  const Call* lowest = nullptr;
-  for (const Call* each : calls_.sent_by(delivery.by, "OffsetFetch", tenure)) {
+  const ClientCall* lowest = nullptr;
+  for (const ClientCall* each : calls_.sent_by(delivery.by, "OffsetFetch", tenure)) {
     const PartitionEntry* const answer = entry_for(each->reply, partition);
     if (answer == nullptr || !each->acknowledged() || each->request->client_id != delivery.request->client_id ||
         !groups.insert(each->request->group).second)
@@ -59,20 +61,20 @@ const Call* ReplayReview::first_lookup(const Call& delivery, const TopicPartitio
 }
 
 std::optional<Rewind> ReplayReview::rewind_behind(const ResultPair& copies) const {
-  const Call* first = calls_.writer_of(copies.first.output, copies.first.offset);
-  const Call* second = calls_.writer_of(copies.second.output, copies.second.offset);
+  const ClientCall* first = calls_.writer_of(copies.first.output, copies.first.offset);
+  const ClientCall* second = calls_.writer_of(copies.second.output, copies.second.offset);
   if (first == nullptr || second == nullptr) return std::nullopt;
   if (second->sent() < first->sent()) std::swap(first, second);
   return rewind_behind(calls_.record().input[copies.first.input], *first, *second);
 }
 
-std::optional<Rewind> ReplayReview::rewind_behind(const InputEntry& input, const Call& first,
-                                                  const Call& second) const {
+std::optional<Rewind> ReplayReview::rewind_behind(const InputEntry& input, const ClientCall& first,
+                                                  const ClientCall& second) const {
   Rewind rewind{.partition = partition_of(input),
                 .delivery = calls_.delivery_to(second.by, input, second.sent()),
                 .write = &second};
   if (rewind.delivery == nullptr || rewind.delivery->done() < first.sent()) return std::nullopt;
-  const Call& delivery = *rewind.delivery;
+  const ClientCall& delivery = *rewind.delivery;
   const TimeSpan tenure = tenure_at(second.by, delivery.sent());
   // The copy may also be a retry, or be for a record that a zombie still had in hand.
   const bool had_record = calls_.delivery_to(second.by, input, tenure.from) != nullptr;
@@ -91,7 +93,7 @@ std::optional<Rewind> ReplayReview::rewind_behind(const InputEntry& input, const
   const Position& jump = all[after[-1].jump];
   const bool jumped = sent(jump) >= tenure.from;
   const Time told = rewind.asked->done() + rewind.asked->reply->delay;
-  const auto was_in_time = [&](const Call& commit) { return commit.done() <= sent(jump); };
+  const auto was_in_time = [&](const ClientCall& commit) { return commit.done() <= sent(jump); };
   if (delivery.sent() < told && (!jumped || calls_.commit_beyond(input, was_in_time) == nullptr)) return std::nullopt;
   const Position& begun = jumped ? jump : *std::min(after - 1, std::ranges::lower_bound(all, told, {}, sent));
   rewind.begun = begun.fetch;
@@ -106,7 +108,8 @@ std::string ReplayReview::excuse_for(const Rewind& rewind, TimeSpan tenure, bool
   // A process that has just started may have read its store before it joined.
   const auto assigned = assignments_.find(process);
   const bool is_new = assigned == assignments_.end() || tenure.from <= assigned->second.front();
-  for (const Call* call : service_calls(calls_, process, {is_new ? kWholeRun.from : tenure.from, rewind.begun->sent()}))
+  for (const ClientCall* call :
+       service_calls(calls_, process, {is_new ? kWholeRun.from : tenure.from, rewind.begun->sent()}))
     if (!is_endpoint(record, call->request->server))
       return fmt::format("it had asked {}, which may hold its offsets", calls_.name(call->request->server));
   const std::string& role = record.header.nodes[process.node].role;
@@ -142,8 +145,8 @@ Explanation explain_needless_replay(const Trail& trail) {
       .show(rewind->begun, true)
       .show(rewind->delivery)
       .show(trail.batches()[1])
-      .say(review.describe(*rewind))
-      .say(trail.consequence())
+      .add_text(review.describe(*rewind))
+      .add_text(trail.consequence())
       .as(kReplayBelowCommit);
 }
 

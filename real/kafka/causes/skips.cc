@@ -11,22 +11,23 @@ namespace {
 
 /// Whether each process that got the record was interrupted before it came to a later one or to a commit.
 bool was_left_unfinished(const Trail& trail, const InputEntry& input) {
-  return std::ranges::none_of(trail.calls().deliveries(input), [&](const Call* fetch) {
+  return std::ranges::none_of(trail.calls().deliveries(input), [&](const ClientCall* fetch) {
     return commit_after(trail.calls(), *fetch, input) != nullptr || trail.adjacent(fetch->by, true) != nullptr;
   });
 }
 
 /// `listed` is a ListOffsets that returned `end`, which is beyond the input record.
-Explanation start_behind(const Trail& trail, const InputEntry& input, const Call& listed, int64_t end) {
+Explanation start_behind(const Trail& trail, const InputEntry& input, const ClientCall& listed, int64_t end) {
   const Calls& calls = trail.calls();
   const TopicPartition partition = partition_of(input);
-  const std::span<const Call* const> later = calls.sent_by(listed.by, "Fetch", {listed.done()});
-  const auto first = std::ranges::find_if(later, [&](const Call* each) { return entry_for(each->request, partition); });
-  const Call* const resumed = first == later.end() ? nullptr : *first;
+  const std::span<const ClientCall* const> later = calls.sent_by(listed.by, "Fetch", {listed.done()});
+  const auto first =
+      std::ranges::find_if(later, [&](const ClientCall* each) { return entry_for(each->request, partition); });
+  const ClientCall* const resumed = first == later.end() ? nullptr : *first;
   if (resumed == nullptr || entry_for(resumed->request, partition)->offset != end ||
       calls.delivery_to(listed.by, input, Time::never()) != nullptr)
     return std::nullopt;
-  const Call* const asked = calls.last("OffsetFetch", [&](const Call& call) {
+  const ClientCall* const asked = calls.last("OffsetFetch", [&](const ClientCall& call) {
     return call.by == listed.by && call.done() <= resumed->sent() && call.acknowledged() &&
            entry_for(call.reply, partition) != nullptr;
   });
@@ -36,23 +37,24 @@ Explanation start_behind(const Trail& trail, const InputEntry& input, const Call
   const bool gap = calls.deliveries({.topic = input.topic, .partition = input.partition, .offset = end - 1}).empty();
   if (committed > input.offset || (!reset && !gap)) return std::nullopt;
   Story story(calls, partition);
-  if (const std::vector<const Call*> fetches = calls.deliveries(input); !fetches.empty()) {
+  if (const std::vector<const ClientCall*> fetches = calls.deliveries(input); !fetches.empty()) {
     const ProcessEvent* const ended = calls.end_of(fetches.back()->by);
     story.show(fetches.back())
         .show(ended)
-        .say(fmt::format("{} fetched {}, and {} before it had written the result.", calls.name(fetches.back()->by.node),
-                         place_text(input), ended != nullptr ? ending_text(*ended) : "lost the partition"));
+        .add_text(fmt::format("{} fetched {}, and {} before it had written the result.",
+                              calls.name(fetches.back()->by.node), place_text(input),
+                              ended != nullptr ? ending_text(*ended) : "lost the partition"));
   }
   return story.show(asked)
       .show(&listed, true)
       .show(resumed)
-      .say(fmt::format("{} {} for {}, and started at its end, offset {}. Nobody processed offset {}.",
-                       calls.name(listed.by.node),
-                       reset              ? "found no committed offset"
-                       : asked == nullptr ? "requested no committed offset"
-                                          : "did not use the committed offset",
-                       partition_name(partition), end, input.offset))
-      .say(trail.names_input() ? "" : trail.consequence())
+      .add_text(fmt::format("{} {} for {}, and started at its end, offset {}. Nobody processed offset {}.",
+                            calls.name(listed.by.node),
+                            reset              ? "found no committed offset"
+                            : asked == nullptr ? "requested no committed offset"
+                                               : "did not use the committed offset",
+                            partition_name(partition), end, input.offset))
+      .add_text(trail.names_input() ? "" : trail.consequence())
       .as(reset ? kOffsetReset : kStartAtEnd);
 }
 
@@ -69,7 +71,7 @@ Explanation explain_skipped_input(const Trail& trail) {
   });
   if (skipped == trail.result().inputs.end()) return std::nullopt;
   const InputEntry& input = calls.record().input[*skipped];
-  for (const Call* call : calls.of("ListOffsets"))
+  for (const ClientCall* call : calls.of("ListOffsets"))
     if (const PartitionEntry* const end = entry_for(call->reply, partition_of(input));
         end != nullptr && end->offset > input.offset)
       if (Explanation found = start_behind(trail, input, *call, end->offset)) return found;

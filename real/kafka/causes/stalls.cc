@@ -21,7 +21,7 @@ class StallReview {
       : calls_(calls), record_(calls.record()), obstacle_(obstacle), story_(calls, {}) {}
 
   Explanation explain() {
-    for (const Call& call : calls_.all())
+    for (const ClientCall& call : calls_.all())
       if (calls_.record().header.nodes[call.by.node].is_program()) latest_[call.by.node] = call.by;
     for (const auto& [node, process] : latest_) {
       if ((obstacle_.node != kNoNode && node != obstacle_.node) || calls_.end_of(process) != nullptr) continue;
@@ -39,20 +39,21 @@ class StallReview {
   std::string outcome() const { return fmt::format("At the end, {}.", obstacle_.text); }
   std::string silence_since(Time at) const { return for_people(record_.ending.ended - at); }
   bool is_long_ago(Time at) const { return at + kShortestSilence < record_.ending.ended; }
-  bool follows(const Call& earlier, std::string_view api) const {
-    return calls_.first(api, [&](const Call& call) { return call.by == earlier.by && call.sent() > earlier.sent(); }) !=
-           nullptr;
+  bool follows(const ClientCall& earlier, std::string_view api) const {
+    return calls_.first(api, [&](const ClientCall& call) {
+      return call.by == earlier.by && call.sent() > earlier.sent();
+    }) != nullptr;
   }
 
   Explanation dead_coordinator(Incarnation process) {
     for (const char* api : {"EndTxn", "AddPartitionsToTxn", "AddOffsetsToTxn", "OffsetCommit", "Heartbeat"}) {
-      const Call* const last = calls_.last(api, [&](const Call& call) { return call.by == process; });
+      const ClientCall* const last = calls_.last(api, [&](const ClientCall& call) { return call.by == process; });
       if (last == nullptr || std::ranges::count(record_.ending.survey.absent, last->request->server) == 0) continue;
       const auto death = std::find_if(record_.events.rbegin(), record_.events.rend(), [&](const ProcessEvent& event) {
         return event.node == last->request->server && event.kind == ProcessEvent::Kind::kEnded;
       });
       const std::string kind = last->request->transaction.empty() ? "0" : "1";
-      if (death == record_.events.rend() || calls_.first("FindCoordinator", [&](const Call& call) {
+      if (death == record_.events.rend() || calls_.first("FindCoordinator", [&](const ClientCall& call) {
             return call.by == process && call.sent() > death->at &&
                    (call.request->field("KeyType") == "1") == (kind == "1");
           }) != nullptr)
@@ -61,12 +62,12 @@ class StallReview {
       return story_.show(last)
           .show(&*death)
           .note(record_.ending.ended, process.node, "has sent no FindCoordinator", true)
-          .say(
+          .add_text(
               fmt::format("{} coordinated the {} of {} and was killed. In the {} that followed, {} never asked another "
                           "broker for the new coordinator.",
                           calls_.name(death->node), kind == "1" ? "transactions" : "group", worker,
                           silence_since(death->at), worker))
-          .say(outcome())
+          .add_text(outcome())
           .as(kDeadCoordinator);
     }
     return std::nullopt;
@@ -75,11 +76,11 @@ class StallReview {
   /// The consumer was at work until its broker went down, and has sent nothing since that came back.
   Explanation no_reconnect(Incarnation process) {
     using enum ProcessEvent::Kind;
-    const Call* last = nullptr;
+    const ClientCall* last = nullptr;
     for (const char* api : {"Fetch", "Heartbeat", "ConsumerGroupHeartbeat", "JoinGroup", "OffsetCommit"})
-      if (const std::span<const Call* const> own = calls_.sent_by(process, api);
-          !own.empty() && (last == nullptr || own.back()->sent() > last->sent()))
-        last = own.back();
+      if (const std::span<const ClientCall* const> api_calls = calls_.sent_by(process, api);
+          !api_calls.empty() && (last == nullptr || api_calls.back()->sent() > last->sent()))
+        last = api_calls.back();
     if (last == nullptr) return std::nullopt;
     const ProcessEvent* down = nullptr;
     const ProcessEvent* back = nullptr;
@@ -94,24 +95,25 @@ class StallReview {
         .show(down)
         .show(back)
         .note(record_.ending.ended, process.node, "has not consumed again", true)
-        .say(fmt::format("{0} was down for {1}, and refused the connections of {2}. In the {3} after its restart, {2} "
-                         "neither fetched nor rejoined its group, and kept running.",
-                         calls_.name(down->node), for_people(back->at - down->at), worker, silence_since(back->at)))
-        .say(outcome())
+        .add_text(
+            fmt::format("{0} was down for {1}, and refused the connections of {2}. In the {3} after its restart, {2} "
+                        "neither fetched nor rejoined its group, and kept running.",
+                        calls_.name(down->node), for_people(back->at - down->at), worker, silence_since(back->at)))
+        .add_text(outcome())
         .as(kNoReconnect);
   }
 
   Explanation unfinished_rebalance(Incarnation process) {
-    const Call* const join = calls_.last("JoinGroup", [&](const Call& call) { return call.by == process; });
+    const ClientCall* const join = calls_.last("JoinGroup", [&](const ClientCall& call) { return call.by == process; });
     if (join == nullptr || !join->acknowledged() || !is_long_ago(join->done()) || follows(*join, "SyncGroup"))
       return std::nullopt;
     return story_.show(join)
         .note(record_.ending.ended, process.node, "has sent no SyncGroup", true)
-        .say(
+        .add_text(
             fmt::format("The last JoinGroup of {0} succeeded. In the {1} that followed, {0} did not send the SyncGroup "
                         "that completes a rebalance, and kept running.",
                         calls_.name(process.node), silence_since(join->done())))
-        .say(outcome())
+        .add_text(outcome())
         .as(kUnfinishedRebalance);
   }
 
@@ -122,12 +124,14 @@ class StallReview {
   }
 
   Explanation interrupted_restore(Incarnation process) {
-    const Call* const rebalance = calls_.last("JoinGroup", [&](const Call& call) { return call.by == process; });
-    const Call* const restore = rebalance == nullptr ? nullptr : calls_.last("Fetch", [&](const Call& call) {
-      return call.by == process && call.sent() < rebalance->sent() && restored_in(*call.request) != nullptr;
-    });
+    const ClientCall* const rebalance =
+        calls_.last("JoinGroup", [&](const ClientCall& call) { return call.by == process; });
+    const ClientCall* const restore =
+        rebalance == nullptr ? nullptr : calls_.last("Fetch", [&](const ClientCall& call) {
+          return call.by == process && call.sent() < rebalance->sent() && restored_in(*call.request) != nullptr;
+        });
     // A commit shows that the restore had ended.
-    const auto commits = [&](const Call& call) { return call.by == process && call.sent() > restore->sent(); };
+    const auto commits = [&](const ClientCall& call) { return call.by == process && call.sent() > restore->sent(); };
     if (restore == nullptr || calls_.first("TxnOffsetCommit", commits) != nullptr ||
         calls_.first("OffsetCommit", commits) != nullptr)
       return std::nullopt;
@@ -137,21 +141,21 @@ class StallReview {
         .note(restore->sent(), process.node, "restores " + partition_name({entry.topic, entry.partition}))
         .show(restore)
         .show(rebalance, true)
-        .show(calls_.last("SyncGroup", [&](const Call& call) { return call.by == process; }))
+        .show(calls_.last("SyncGroup", [&](const ClientCall& call) { return call.by == process; }))
         .note(record_.ending.ended, process.node, "has committed nothing since")
-        .say(
+        .add_text(
             fmt::format("{0} was restoring its state from {1} when the group rebalanced. In the {2} that followed, {0} "
                         "stayed in the group but committed nothing.",
                         worker, partition_name({entry.topic, entry.partition}), silence_since(rebalance->sent())))
-        .say(outcome())
+        .add_text(outcome())
         .as(kInterruptedRestore);
   }
 
   Explanation no_retry(Incarnation process) {
-    const Call* failed = nullptr;
+    const ClientCall* failed = nullptr;
     for (const char* api : {"Produce", "EndTxn", "TxnOffsetCommit", "AddOffsetsToTxn", "AddPartitionsToTxn", "Fetch",
                             "InitProducerId", "OffsetFetch", "ListOffsets", "JoinGroup", "SyncGroup", "OffsetCommit"})
-      if (const Call* const last = calls_.last(api, [&](const Call& call) { return call.by == process; });
+      if (const ClientCall* const last = calls_.last(api, [&](const ClientCall& call) { return call.by == process; });
           last != nullptr && !last->acknowledged() && last->request->field("Acks") != "0" &&
           is_long_ago(last->sent()) && (failed == nullptr || last->sent() < failed->sent()))
         failed = last;
@@ -159,25 +163,28 @@ class StallReview {
     const std::string& worker = calls_.name(process.node);
     return story_.show(failed, true)
         .note(record_.ending.ended, process.node, fmt::format("has sent no further {}", failed->api()))
-        .say(fmt::format("The last {0} of {1} {2}. In the {3} that followed, {1} sent no other, and kept running.",
-                         failed->api(), worker, failure_text(*failed), silence_since(failed->sent())))
-        .say(outcome())
+        .add_text(fmt::format("The last {0} of {1} {2}. In the {3} that followed, {1} sent no other, and kept running.",
+                              failed->api(), worker, failure_text(*failed), silence_since(failed->sent())))
+        .add_text(outcome())
         .as(kNoRetry);
   }
 
   Explanation unsent_offsets(Incarnation process) {
-    const Call* const added = calls_.last("AddOffsetsToTxn", [&](const Call& call) { return call.by == process; });
+    const ClientCall* const added =
+        calls_.last("AddOffsetsToTxn", [&](const ClientCall& call) { return call.by == process; });
     if (added == nullptr || !added->acknowledged() || !is_long_ago(added->sent())) return std::nullopt;
     if (follows(*added, "TxnOffsetCommit") || follows(*added, "EndTxn")) return std::nullopt;
     // A client that still looks for its coordinator is not idle.
-    const Call* const lookup = calls_.last("FindCoordinator", [&](const Call& call) { return call.by == process; });
+    const ClientCall* const lookup =
+        calls_.last("FindCoordinator", [&](const ClientCall& call) { return call.by == process; });
     if (lookup != nullptr && (!lookup->acknowledged() || !is_long_ago(lookup->sent()))) return std::nullopt;
     return story_.show(added)
         .note(record_.ending.ended, process.node, "has sent no TxnOffsetCommit", true)
-        .say(fmt::format("The last AddOffsetsToTxn of {0} succeeded. In the {1} that followed, {0} neither sent the "
-                         "offsets nor ended the transaction, and kept running.",
-                         calls_.name(process.node), silence_since(added->sent())))
-        .say(outcome())
+        .add_text(
+            fmt::format("The last AddOffsetsToTxn of {0} succeeded. In the {1} that followed, {0} neither sent the "
+                        "offsets nor ended the transaction, and kept running.",
+                        calls_.name(process.node), silence_since(added->sent())))
+        .add_text(outcome())
         .as(kUnsentOffsets);
   }
 

@@ -18,11 +18,12 @@ std::vector<const InputEntry*> inputs_of_key(const Trail& trail) {
   const InputEntry& last = trail.input();
   std::set<int64_t> predecessors;
   if (const Stream* const stream = record.stream(last.topic, true); stream != nullptr && trail.names_input()) {
-    const auto own = std::ranges::find_if(stream->records, [&](const StoredRecord& each) {
+    const auto input_record = std::ranges::find_if(stream->records, [&](const StoredRecord& each) {
       return each.partition == last.partition && each.offset == last.offset;
     });
-    for (auto each = stream->records.begin(); own != stream->records.end() && each != own; ++each)
-      if (each->partition == own->partition && each->key && each->key == own->key) predecessors.insert(each->offset);
+    for (auto each = stream->records.begin(); input_record != stream->records.end() && each != input_record; ++each)
+      if (each->partition == input_record->partition && each->key && each->key == input_record->key)
+        predecessors.insert(each->offset);
   }
   std::vector<const InputEntry*> inputs;
   for (size_t i = 0; i < record.input.size(); ++i)
@@ -41,7 +42,7 @@ bool follows_other_damage(const Trail& trail, const std::vector<const InputEntry
          });
 }
 
-bool restores_state(const Calls& calls, const Call& call) {
+bool restores_state(const Calls& calls, const ClientCall& call) {
   return call.api() == "Fetch" && std::ranges::any_of(call.request->partitions, [&](const PartitionEntry& each) {
            return std::ranges::count(calls.record().header.inputs, each.topic) == 0;
          });
@@ -51,27 +52,27 @@ bool restores_state(const Calls& calls, const Call& call) {
 bool may_have_restored(const Calls& calls, Incarnation process) {
   return !service_calls(calls, process, kWholeRun).empty() ||
          std::ranges::any_of(calls.sent_by(process, "Fetch"),
-                             [&](const Call* each) { return restores_state(calls, *each); });
+                             [&](const ClientCall* each) { return restores_state(calls, *each); });
 }
 
 /// A process takes a partition over behind a record that was fetched and committed, and is never fetched again.
 struct Takeover {
   const InputEntry* input = nullptr;
-  const Call* fetch = nullptr;
-  const Call* commit = nullptr;
-  const Call* resume = nullptr;  ///< the OffsetFetch; null: there was no takeover
+  const ClientCall* fetch = nullptr;
+  const ClientCall* commit = nullptr;
+  const ClientCall* resume = nullptr;  ///< the OffsetFetch; null: there was no takeover
 };
 
 Takeover takeover_behind(const Calls& calls, const InputEntry& input) {
-  const std::vector<const Call*> fetches = calls.deliveries(input);
-  const Call* const commit = fetches.empty() ? nullptr : commit_after(calls, *fetches.back(), input);
+  const std::vector<const ClientCall*> fetches = calls.deliveries(input);
+  const ClientCall* const commit = fetches.empty() ? nullptr : commit_after(calls, *fetches.back(), input);
   if (commit == nullptr) return {};
   Time assigned = Time::never();
   for (const char* api : {"SyncGroup", "ConsumerGroupHeartbeat", "StreamsGroupHeartbeat"})
-    for (const Call* call : calls.sent_by(commit->by, api))
+    for (const ClientCall* call : calls.sent_by(commit->by, api))
       if (call->done() > commit->sent() && call->acknowledged() && call->reply->assignment)
         assigned = std::min(assigned, call->done());
-  return {&input, fetches.back(), commit, calls.first("OffsetFetch", [&](const Call& call) {
+  return {&input, fetches.back(), commit, calls.first("OffsetFetch", [&](const ClientCall& call) {
             const PartitionEntry* const entry = entry_for(call.reply, partition_of(input));
             return entry != nullptr && entry->offset > input.offset && call.request->group == commit->request->group &&
                    (call.by != commit->by || assigned <= call.sent());
@@ -84,7 +85,7 @@ bool goes_wrong_at(const Trail& trail, const Takeover& takeover) {
   const StoredRecord& wrong = trail.result().found.back();
   std::set<std::optional<std::string>> earlier;
   for (const StoredRecord& each : trail.output()) {
-    const Call* const writer =
+    const ClientCall* const writer =
         each.key == wrong.key ? trail.calls().writer_of({trail.result().output, each.partition}, each.offset) : nullptr;
     if (writer == nullptr) continue;
     const bool repeated = !earlier.insert(each.value).second;
@@ -106,7 +107,7 @@ bool was_open_at(const Trail& trail, const Takeover& takeover) {
   std::set<std::optional<std::string>> later;
   for (const StoredRecord& each : trail.output(1))
     if (each.partition == expected->partition && each.offset > expected->offset) later.insert(each.key);
-  const auto is_earlier_write = [&](const Call* write) {
+  const auto is_earlier_write = [&](const ClientCall* write) {
     return write != nullptr && write->by == takeover.fetch->by && write->sent() >= takeover.fetch->done() &&
            write->sent() < takeover.resume->done();
   };
@@ -131,15 +132,17 @@ scenarios::FailureCause unsaved_state(const Trail& trail, const Takeover& takeov
       .show(end)
       .show(takeover.resume)
       .show(trail.batches().empty() ? nullptr : trail.batches().back())
-      .say(trail.consequence())
-      .say(fmt::format("{} fetched the records of its key up to {}, and committed offset {} before that result was "
-                       "written. Then {}.",
-                       calls.name(takeover.fetch->by.node), place_text(*takeover.input),
-                       entry_for(takeover.commit->request, partition)->offset,
-                       end != nullptr ? "it " + ending_text(*end) : "the group rebalanced"))
-      .say(fmt::format("{} resumed at offset {}. It did not fetch the earlier records of the key again, and loaded no "
-                       "state from Kafka or a service.",
-                       calls.name(takeover.resume->by.node), entry_for(takeover.resume->reply, partition)->offset))
+      .add_text(trail.consequence())
+      .add_text(
+          fmt::format("{} fetched the records of its key up to {}, and committed offset {} before that result was "
+                      "written. Then {}.",
+                      calls.name(takeover.fetch->by.node), place_text(*takeover.input),
+                      entry_for(takeover.commit->request, partition)->offset,
+                      end != nullptr ? "it " + ending_text(*end) : "the group rebalanced"))
+      .add_text(
+          fmt::format("{} resumed at offset {}. It did not fetch the earlier records of the key again, and loaded no "
+                      "state from Kafka or a service.",
+                      calls.name(takeover.resume->by.node), entry_for(takeover.resume->reply, partition)->offset))
       .as(kUnsavedState);
 }
 
@@ -156,7 +159,7 @@ Explanation explain_lost_state(const Trail& trail) {
   if (follows_other_damage(trail, inputs) || std::ranges::count(inputs, size_t{0}, fetched) != 0 ||
       (trail.is(DamagedResult::Kind::kWrong) && std::ranges::count(inputs, size_t{1}, fetched) != std::ssize(inputs)))
     return std::nullopt;
-  const Call* examined = nullptr;
+  const ClientCall* examined = nullptr;
   for (auto input = inputs.rbegin(); input != inputs.rend(); ++input) {
     const Takeover takeover = takeover_behind(calls, **input);
     if (takeover.resume == nullptr || std::exchange(examined, takeover.resume) == takeover.resume ||
@@ -175,35 +178,35 @@ Explanation explain_stale_state(const Trail& trail) {
     return std::nullopt;
   const Calls& calls = trail.calls();
   const std::vector<const InputEntry*> inputs = inputs_of_key(trail);
-  const std::vector<const Call*> fetches = calls.deliveries(trail.input());
+  const std::vector<const ClientCall*> fetches = calls.deliveries(trail.input());
   if (inputs.size() < 2 || fetches.size() != 1 || follows_other_damage(trail, inputs)) return std::nullopt;
-  const Call* const own = fetches.back();
-  const Call* other = nullptr;
-  for (const Call* each : calls.deliveries(*inputs.end()[-2]))
-    if (each->by != own->by && each->done() < own->done()) other = each;
+  const ClientCall* const last_fetch = fetches.back();
+  const ClientCall* other = nullptr;
+  for (const ClientCall* each : calls.deliveries(*inputs.end()[-2]))
+    if (each->by != last_fetch->by && each->done() < last_fetch->done()) other = each;
   if (other == nullptr) return std::nullopt;
-  const auto offers_other_cause = [&](const Call& call) {
-    if (call.by != own->by || call.sent() < other->done()) return false;
+  const auto offers_other_cause = [&](const ClientCall& call) {
+    if (call.by != last_fetch->by || call.sent() < other->done()) return false;
     return restores_state(calls, call) ||
-           (call.api() == kServiceApi && call.sent() >= own->done() && may_have_failed(call));
+           (call.api() == kServiceApi && call.sent() >= last_fetch->done() && may_have_failed(call));
   };
   if (std::ranges::any_of(calls.all(), offers_other_cause)) return std::nullopt;
-  const Call* before = nullptr;
+  const ClientCall* before = nullptr;
   for (const InputEntry* each : inputs)
-    if (const Call* const fetch = calls.delivery_to(own->by, *each, other->done())) before = fetch;
+    if (const ClientCall* const fetch = calls.delivery_to(last_fetch->by, *each, other->done())) before = fetch;
   if (before == nullptr) return std::nullopt;
-  const ProcessEvent* const pause = calls.event_of(own->by, ProcessEvent::Kind::kPaused, before->sent());
+  const ProcessEvent* const pause = calls.event_of(last_fetch->by, ProcessEvent::Kind::kPaused, before->sent());
   return Story(calls, partition_of(trail.input()))
       .show(before)
       .show(pause)
-      .show(pause != nullptr ? calls.event_of(own->by, ProcessEvent::Kind::kResumed, pause->at) : nullptr)
+      .show(pause != nullptr ? calls.event_of(last_fetch->by, ProcessEvent::Kind::kResumed, pause->at) : nullptr)
       .show(other)
-      .show(own, true)
-      .say(trail.consequence())
-      .say(fmt::format(
+      .show(last_fetch, true)
+      .add_text(trail.consequence())
+      .add_text(fmt::format(
           "{0} had processed its key, then {1} did, and then the partition returned to {0}, which had not been "
           "restarted. The results of that key were right until then.",
-          calls.name(own->by.node), calls.name(other->by.node)))
+          calls.name(last_fetch->by.node), calls.name(other->by.node)))
       .as(kStaleState);
 }
 

@@ -10,15 +10,15 @@ namespace wavetank::real {
 namespace {
 
 /// Whether `call` was sent after `late`, by the same producer, and accepted before `late` arrived.
-bool overtakes(const Call& call, const Call& late) {
+bool overtakes(const ClientCall& call, const ClientCall& late) {
   return same_producer(call, late) && call.sent() > late.sent() &&
          call.sent() + call.request->delay < late.sent() + late.request->delay && call.accepted();
 }
 
 /// The retry that ended the transaction for which `late` was meant; null if none overtook it.
-const Call* overtaking_end(const Calls& calls, const Call& late) {
-  const Call* latest = nullptr;
-  for (const Call* each : calls.sent_by(late.by, "EndTxn", {late.sent(), late.sent() + late.request->delay}))
+const ClientCall* overtaking_end(const Calls& calls, const ClientCall& late) {
+  const ClientCall* latest = nullptr;
+  for (const ClientCall* each : calls.sent_by(late.by, "EndTxn", {late.sent(), late.sent() + late.request->delay}))
     if (overtakes(*each, late)) latest = each;
   return latest;
 }
@@ -26,17 +26,17 @@ const Call* overtaking_end(const Calls& calls, const Call& late) {
 /// The part of the next transaction that a late EndTxn has ended.
 class EndedPart {
  public:
-  EndedPart(const Calls& calls, const Call& late, const Call& previous_end)
+  EndedPart(const Calls& calls, const ClientCall& late, const ClientCall& previous_end)
       : calls_(calls), late_(late), previous_end_(previous_end) {}
 
   /// The request was answered before the EndTxn arrived.
-  bool surely_has(const Call& call) const {
+  bool surely_has(const ClientCall& call) const {
     return is_in_next(call) && call.done() < late_.sent() + late_.request->delay;
   }
 
   /// A request can also slip in until the broker has written the marker. If that of a late commit took effect although
   /// the producer did not commit it, it has.
-  bool may_have(const Call& call) const {
+  bool may_have(const ClientCall& call) const {
     if (!is_in_next(call)) return false;
     return overtakes(call, late_) || (commits_transaction(&late_) && call.sent() < late_.done() + kLongestMarkerDelay &&
                                       !commits_transaction(calls_.transaction_end(call)));
@@ -45,39 +45,40 @@ class EndedPart {
  private:
   static constexpr Duration kLongestMarkerDelay = 1_s;
 
-  bool is_in_next(const Call& call) const {
+  bool is_in_next(const ClientCall& call) const {
     return same_producer(call, late_) && call.sent() > previous_end_.sent() && call.accepted();
   }
 
   const Calls& calls_;
-  const Call& late_;
-  const Call& previous_end_;
+  const ClientCall& late_;
+  const ClientCall& previous_end_;
 };
 
 /// The late EndTxn must have separated the result from its offset, and in the direction that explains the damage: a
 /// commit of the result alone duplicates it and one of the offset alone loses it, and an abort does the opposite.
-Explanation split_transaction(const Trail& trail, const Call& late) {
+Explanation split_transaction(const Trail& trail, const ClientCall& late) {
   const Calls& calls = trail.calls();
-  const Call* const previous_end = overtaking_end(calls, late);
+  const ClientCall* const previous_end = overtaking_end(calls, late);
   if (previous_end == nullptr) return std::nullopt;
   const EndedPart part(calls, late, *previous_end);
   const bool hit_result = trail.is(DamagedResult::Kind::kDuplicated) == commits_transaction(&late);
-  const auto is_hit = [&](const Call& call, bool expected) {
+  const auto is_hit = [&](const ClientCall& call, bool expected) {
     return expected ? part.may_have(call) : part.surely_has(call);
   };
   const auto write =
       std::ranges::find_if(trail.batches(), [&](const Batch* each) { return is_hit(*each->call, hit_result); });
-  const Call* const offsets =
-      calls.commit_beyond(trail.input(), [&](const Call& call) { return is_hit(call, !hit_result); });
+  const ClientCall* const offsets =
+      calls.commit_beyond(trail.input(), [&](const ClientCall& call) { return is_hit(call, !hit_result); });
   if ((write != trail.batches().end()) != hit_result || (offsets != nullptr) == hit_result) return std::nullopt;
   if (offsets != nullptr && offsets != calls.commit_beyond(trail.input())) return std::nullopt;
   // A record that was delivered again was lost in another way.
-  const std::vector<const Call*> fetches = calls.deliveries(trail.input());
+  const std::vector<const ClientCall*> fetches = calls.deliveries(trail.input());
   if (trail.is(DamagedResult::Kind::kLost) && !fetches.empty() && fetches.back()->done() > late.done() &&
       commit_after(calls, *fetches.back(), trail.input()) != nullptr)
     return std::nullopt;
-  const Call* const next = calls.first(
-      "EndTxn", [&](const Call& call) { return same_producer(call, late) && call.sent() > previous_end->sent(); });
+  const ClientCall* const next = calls.first("EndTxn", [&](const ClientCall& call) {
+    return same_producer(call, late) && call.sent() > previous_end->sent();
+  });
   return Story(calls, partition_of(trail.input()))
       .note(late.sent(), late.by.node, "sends an EndTxn that is delayed")
       .show(previous_end)
@@ -85,18 +86,18 @@ Explanation split_transaction(const Trail& trail, const Call& late) {
       .show(offsets)
       .show(&late, true)
       .show(next)
-      .say(fmt::format("An EndTxn of {0} was delayed by {1}. {0} repeated it, began the next transaction with the same "
-                       "epoch, and {3} in it. Then the first EndTxn arrived, and the broker {2} that part of "
-                       "the next transaction.",
-                       calls.name(late.by.node), for_people(late.request->delay),
-                       commits_transaction(&late) ? "committed" : "aborted",
-                       hit_result ? "wrote records" : "sent offsets"))
-      .say(trail.consequence())
+      .add_text(fmt::format(
+          "An EndTxn of {0} was delayed by {1}. {0} repeated it, began the next transaction with the same "
+          "epoch, and {3} in it. Then the first EndTxn arrived, and the broker {2} that part of "
+          "the next transaction.",
+          calls.name(late.by.node), for_people(late.request->delay),
+          commits_transaction(&late) ? "committed" : "aborted", hit_result ? "wrote records" : "sent offsets"))
+      .add_text(trail.consequence())
       .as(kLateTransactionEnd);
 }
 
 /// `first` and `second` have different records, and were acknowledged with the same offset.
-Explanation reused_offset(const Trail& trail, const Batch& first, const Batch& second, const Batch& own) {
+Explanation reused_offset(const Trail& trail, const Batch& first, const Batch& second, const Batch& result_batch) {
   const Calls& calls = trail.calls();
   const Exchange& one = *first.call->request;
   const Exchange& other = *second.call->request;
@@ -104,22 +105,23 @@ Explanation reused_offset(const Trail& trail, const Batch& first, const Batch& s
   Story story(calls, first.partition);
   story.show(&first).show(&second, true);
   if (one.producer_id >= 0 && same_producer(*first.call, *second.call) &&
-      first.sent->sequence == second.sent->sequence && &own == (lost ? &second : &first))
+      first.sent->sequence == second.sent->sequence && &result_batch == (lost ? &second : &first))
     return story
-        .say(fmt::format(
+        .add_text(fmt::format(
             "A Produce of {0} with sequence {1} was written to {2}{3}. {0} then sent other records with "
             "the same sequence. The broker took them for a retry, and acknowledged them without writing them.",
             calls.name(one.client), first.sent->sequence, partition_name(first.partition),
             may_have_failed(*first.call) ? ", but " + failure_text(first) : ""))
-        .say(trail.consequence())
+        .add_text(trail.consequence())
         .as(kReusedSequence);
-  if (!lost || &own != &first || one.field("Acks") != "1" || one.server == other.server) return std::nullopt;
+  if (!lost || &result_batch != &first || one.field("Acks") != "1" || one.server == other.server) return std::nullopt;
   return story
-      .say(fmt::format("{} acknowledged a write of {} at offset {} of {} with acks=1. The next leader, {}, did not "
-                       "have it, and gave that offset to other records.",
-                       calls.name(one.server), calls.name(one.client), first.offset(), partition_name(first.partition),
-                       calls.name(other.server)))
-      .say(trail.consequence())
+      .add_text(
+          fmt::format("{} acknowledged a write of {} at offset {} of {} with acks=1. The next leader, {}, did not "
+                      "have it, and gave that offset to other records.",
+                      calls.name(one.server), calls.name(one.client), first.offset(), partition_name(first.partition),
+                      calls.name(other.server)))
+      .add_text(trail.consequence())
       .as(kUnreplicatedWrite);
 }
 
@@ -131,7 +133,7 @@ bool is_lost_or_duplicated(const Trail& trail) {
 
 Explanation explain_late_transaction_end(const Trail& trail) {
   if (!is_lost_or_duplicated(trail) || !trail.owns_inputs()) return std::nullopt;
-  for (const Call* call : trail.calls().of("EndTxn"))
+  for (const ClientCall* call : trail.calls().of("EndTxn"))
     if (call->request->delay > 0_s && call->accepted())
       if (Explanation found = split_transaction(trail, *call)) return found;
   return std::nullopt;
@@ -139,18 +141,20 @@ Explanation explain_late_transaction_end(const Trail& trail) {
 
 Explanation explain_reused_offset(const Trail& trail) {
   if (!is_lost_or_duplicated(trail)) return std::nullopt;
-  for (const Batch* own : trail.batches())
-    for (const Batch* other : trail.calls().batches_to(own->partition))
-      if (own->collides_with(*other))
-        if (Explanation found = reused_offset(trail, *std::min(own, other), *std::max(own, other), *own)) return found;
+  for (const Batch* result_batch : trail.batches())
+    for (const Batch* other : trail.calls().batches_to(result_batch->partition))
+      if (result_batch->collides_with(*other))
+        if (Explanation found =
+                reused_offset(trail, *std::min(result_batch, other), *std::max(result_batch, other), *result_batch))
+          return found;
   return std::nullopt;
 }
 
 Explanation explain_reordering(const Calls& calls, const ResultPair& pair) {
   const InputEntry& late = calls.record().input[pair.second.input];
   const TopicPartition& output = pair.second.output;
-  const Call* const overtaking = calls.writer_of(output, pair.first.offset);
-  const Call* const retry = calls.writer_of(output, pair.second.offset);
+  const ClientCall* const overtaking = calls.writer_of(output, pair.first.offset);
+  const ClientCall* const retry = calls.writer_of(output, pair.second.offset);
   const StoredRecord* const result = stored_record(pair.second, calls.record());
   if (overtaking == nullptr || retry == nullptr || result == nullptr) return std::nullopt;
   // A client that builds a new batch for a retry puts the failed records first.
@@ -172,7 +176,7 @@ Explanation explain_reordering(const Calls& calls, const ResultPair& pair) {
       .show(*failed)
       .show(overtaking, true)
       .show(retry)
-      .say(fmt::format(
+      .add_text(fmt::format(
           "{} sent the result of {} in a Produce that {}. A later Produce succeeded first, so the result of "
           "offset {} stands before it in {}.",
           calls.name(overtaking->by.node), place_text(late), failure_text(**failed),

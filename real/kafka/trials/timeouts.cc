@@ -91,17 +91,18 @@ std::string ClientTimeout::text() const { return fmt::format("{} ({}, {})", sett
 std::vector<ClientTimeout> client_timeouts(const Record& fault_free, const std::vector<RoleSetup>& roles) {
   using enum ClientTimeout::Kind;
   std::vector<ClientTimeout> all;
-  const auto add = [&](const ClientTimeout& own) {
+  const auto add = [&](const ClientTimeout& candidate) {
     const auto is_same = [&](const ClientTimeout& each) {
-      return each.kind == own.kind && each.role == own.role && each.value == own.value;
+      return each.kind == candidate.kind && each.role == candidate.role && each.value == candidate.value;
     };
     // Both extremes stand for no timeout.
-    if (own.value > 0_s && own.value < 1_ms * INT32_MAX && std::ranges::none_of(all, is_same)) all.push_back(own);
+    if (candidate.value > 0_s && candidate.value < 1_ms * INT32_MAX && std::ranges::none_of(all, is_same))
+      all.push_back(candidate);
   };
   for (const RoleSetup& role : roles) {
     if (!role.is_program()) continue;
-    const Record own = narrowed_to(fault_free, {role.role});
-    const std::vector<scenarios::ClientFact> facts = client_facts(own, Activity(own.header));
+    const Record role_record = narrowed_to(fault_free, {role.role});
+    const std::vector<scenarios::ClientFact> facts = client_facts(role_record, Activity(role_record.header));
     for (const scenarios::ClientFact& fact : facts) {
       const bool transaction = fact.name == "transaction.timeout.ms";
       const bool rebalance = fact.name.starts_with("rebalance timeout");
@@ -110,7 +111,7 @@ std::vector<ClientTimeout> client_timeouts(const Record& fault_free, const std::
         add({transaction ? kTransaction : kPollInterval, role.role, rebalance ? "the rebalance timeout" : fact.name,
              timeout_in(value), "from the requests"});
     }
-    for (const ClientTimeout& each : delivery_timeouts(own, role, facts)) add(each);
+    for (const ClientTimeout& each : delivery_timeouts(role_record, role, facts)) add(each);
   }
   std::ranges::stable_sort(all, {}, &ClientTimeout::value);
   return all;
