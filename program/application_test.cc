@@ -30,7 +30,7 @@ constexpr std::string_view kReferenceNote =
     "The reference is the application's own output without faults. It finds what faults change, not what is always "
     "wrong.\n";
 
-void tell(const std::string& line) { fmt::print(stderr, "{}\n", escape::terminal(line)); }
+void print_progress(const std::string& line) { fmt::print(stderr, "{}\n", escape::terminal(line)); }
 
 class ApplicationTest {
  public:
@@ -39,7 +39,7 @@ class ApplicationTest {
       : request_(request), scenario_(std::move(scenario)), runs_(runs) {
     if (request.command == Command::kExplore) scenario_.faults = {};
     keeper_ = std::make_unique<real::ReferenceKeeper>(
-        reference_home(number), fmt::format("{}/{}", build_identity(), runs.options().kafka.version), tell);
+        reference_home(number), fmt::format("{}/{}", build_identity(), runs.options().kafka.version), print_progress);
   }
   ApplicationTest(const ApplicationTest&) = delete;
   ApplicationTest& operator=(const ApplicationTest&) = delete;
@@ -47,6 +47,7 @@ class ApplicationTest {
 
   /// Fails if a record or the reference cannot be read, or `keep` fails.
   Result<scenarios::SuiteResult> run(const KeepScenario& keep, std::string& remark, std::string& next_step) {
+    if (const Result<void> usable = check_search_options(); !usable) return tl::unexpected(usable.error());
     if (const Result<void> prepared = prepare(); !prepared) return tl::unexpected(prepared.error());
     if (request_.command != Command::kReplay) withdraw_measured_verdict(scenario_);
     Result<real::FaultFreeOutcome> made = real::run_without_faults(scenario_, fault_free_settings(), *keeper_);
@@ -55,7 +56,7 @@ class ApplicationTest {
     remark += fault_free_.remark;
     if (!fault_free_.learning) return fault_free_.suite;
     runs_.use_learning(*fault_free_.learning);
-    std::ranges::for_each(real::findings_of(fault_free_), tell);
+    std::ranges::for_each(real::findings_of(fault_free_), print_progress);
     if (keep) {
       Result<scenarios::Scenario> kept = keep(real::with_learning(fault_free_.scenario, runs_.learning()));
       if (!kept) return tl::unexpected(kept.error());
@@ -97,9 +98,22 @@ class ApplicationTest {
                                                                     : "");
   }
 
+  /// A fault that is added to the scenario of a CI job must not silently replace its search.
+  Result<void> check_search_options() const {
+    if (searches() || !scenario_.reproduces.mode.empty()) return {};
+    if (request_.real.quick)
+      return make_error(
+          ErrorCode::kInvalid,
+          fmt::format("--quick searches for faults, but {} has its own; remove `faults` or --quick", scenario_.path));
+    if (request_.shard.count > 1)
+      print_progress(fmt::format(
+          "warning: {} has its own faults, so --shard divides its seeds and nothing is searched.", scenario_.path));
+    return {};
+  }
+
   Result<void> prepare() {
     real::RealOptions options = runs_.options();
-    options.progress = tell;
+    options.progress = print_progress;
     if (spec() != nullptr)
       if (Result<void> prepared = real::runtime_of(scenario_).prepare(*spec(), options); !prepared) return prepared;
     runs_.begin_test();
@@ -125,7 +139,7 @@ class ApplicationTest {
     return {.run = run,
             .record_of = [this](const scenarios::RunResult& result) { return runs_.record_of(result); },
             .asked_of = asked_of_real,
-            .report_progress = tell,
+            .report_progress = print_progress,
             .searches = searches(),
             .quick = request_.real.quick,
             .virtual_time = runs_.options().deterministic};
@@ -170,7 +184,8 @@ class ApplicationTest {
   Result<scenarios::SuiteResult> search(scenarios::SuiteResult suite) {
     if (archives_) {
       if (const std::vector<std::string> programs = archives_->create(); !programs.empty())
-        tell(fmt::format("In the search, the JVMs of {} start from a class archive.", fmt::join(programs, " and ")));
+        print_progress(
+            fmt::format("In the search, the JVMs of {} start from a class archive.", fmt::join(programs, " and ")));
       runs_.share_classes(*archives_);
     }
     return run_search(request_, real::subject_of(fault_free_, runs_.experiment(scenario_)->setup()), origin(), runs_,
@@ -193,8 +208,8 @@ Request with_mode_of(const scenarios::Scenario& scenario, Request request) {
                                         ? real::check_virtual_time()
                                         : make_error(ErrorCode::kInvalid, "virtual time needs isolation");
       !possible) {
-    tell(fmt::format("warning: {} runs in wall time, where no run repeats exactly: {}", scenario.path,
-                     possible.error().message));
+    print_progress(fmt::format("warning: {} runs in wall time, where no run repeats exactly: {}", scenario.path,
+                               possible.error().message));
     return request;
   }
   request.real.deterministic = true;

@@ -60,6 +60,7 @@ class Merging {
         return wavetank::make_error(ErrorCode::kInvalid, trouble);
     judge_all();
     add_search_doubts(suite_);
+    add_shard_doubts(suite_);
     return std::move(suite_);
   }
 

@@ -4,6 +4,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
+#include <set>
 
 #include "scenarios/coverage.h"
 
@@ -51,7 +53,37 @@ std::vector<std::string> search_doubts(const RealSearch& search) {
   return doubts;
 }
 
+/// Each shard makes its table from its own fault-free runs, so the shard to which a cell belongs may not have it.
+std::set<std::string> unclaimed_cells(const SuiteResult& suite, const std::string& scenario) {
+  size_t shards = 0;
+  std::map<std::pair<std::string, std::string>, std::vector<bool>> left_to_another;
+  for (const RealSearch& search : suite.real_searches) {
+    if (search.scenario != scenario || !is_shard(search)) continue;
+    ++shards;
+    for (const CoverageCell& cell : search.cells)
+      left_to_another[{cell.target, cell.kind}].push_back(cell.omission == kInAnotherShard);
+  }
+  std::set<std::string> cells;
+  for (const auto& [cell, left] : left_to_another)
+    if (left.size() < shards && std::ranges::count(left, false) == 0)
+      cells.insert(fmt::format("\"{}\" on \"{}\"", cell.second, cell.first));
+  return cells;
+}
+
 }  // namespace
+
+void add_shard_doubts(SuiteResult& suite) {
+  for (ScenarioResult& scenario : suite.scenarios) {
+    if (scenario.conclusion != ScenarioResult::Conclusion::kPassed) continue;
+    const std::set<std::string> cells = unclaimed_cells(suite, scenario.name);
+    if (cells.empty()) continue;
+    scenario.conclusion = ScenarioResult::Conclusion::kInconclusive;
+    scenario.reasons.push_back(
+        fmt::format("no shard tried {}{}, because their runs without faults differed; add `time: virtual`, or search "
+                    "without shards",
+                    *cells.begin(), cells.size() > 1 ? fmt::format(" and {} more", cells.size() - 1) : ""));
+  }
+}
 
 void add_search_doubts(SuiteResult& suite) {
   for (const RealSearch& search : suite.real_searches) {

@@ -9,4 +9,7 @@ namespace wavetank::scenarios {
 /// any fault in doubt.
 void add_search_doubts(SuiteResult& suite);
 
+/// For the results of all shards together: makes a scenario inconclusive if a cell was left to a shard that lacked it.
+void add_shard_doubts(SuiteResult& suite);
+
 }  // namespace wavetank::scenarios

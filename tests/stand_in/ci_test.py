@@ -112,6 +112,19 @@ class RecipeTest(Checkout):
     def failed_cases(self):
         return len(ElementTree.parse(self.results / "results.xml").findall(".//failure"))
 
+    def hide_a_cell_from_its_shard(self, path):
+        results = json.loads(path.read_text())
+        cells = results["real_searches"][0]["cells"]
+        cells.remove(next(cell for cell in cells if not cell.get("omission")))
+        path.write_text(json.dumps(results))
+
+    def test_a_fault_in_the_scenario_does_not_silently_replace_the_search(self):
+        self.write_scenario()
+        self.step([2], "quick", "--set", KILL)
+        self.assertIn("--quick searches for faults", self.text)
+        self.step([0], "shard", "--set", KILL, shard=1)
+        self.assertIn("nothing is searched", self.text)
+
     def test_a_pull_request_passes_until_it_commits_too_early(self):
         self.write_scenario()
         self.step([0], "quick", "-j", "2")
@@ -134,6 +147,9 @@ class RecipeTest(Checkout):
         searches = json.loads((self.results / "results.json").read_text())["real_searches"]
         self.assertGreater(sum(len(search["faults"]) for search in searches), 80)
         self.assertRegex(self.summary(), r"^## Wavetank: passed")
+        self.hide_a_cell_from_its_shard(self.results / "shard-2.json")
+        self.step([6], "merge")
+        self.assertIn("no shard tried", self.text)
         (self.results / "shard-2.json").unlink()
         self.step([2], "merge")
         self.assertIn(f"--shard 2/{len(SHARDS)} are missing", self.text)
