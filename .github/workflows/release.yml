@@ -19,7 +19,8 @@ jobs:
       - name: Take the release notes from the changelog
         run: |
           mkdir -p build
-          awk -v version="${GITHUB_REF_NAME#v}" '/^## / {found = $2 == version; next} found' CHANGELOG.md >build/notes.md
+          awk -v version="${GITHUB_REF_NAME#v}" '/^## / {found = $2 == version; next} found' CHANGELOG.md |
+            sed "s|](docs/|](https://github.com/$GITHUB_REPOSITORY/blob/$GITHUB_REF_NAME/docs/|g" >build/notes.md
           test -s build/notes.md
       - run: ./dev test </dev/null
       - run: ./dev package --try </dev/null

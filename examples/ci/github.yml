@@ -12,11 +12,13 @@ jobs:
   quick:
     if: github.event_name == 'pull_request'
     runs-on: ubuntu-24.04
-    timeout-minutes: 30
+    timeout-minutes: 45
     steps:
       - uses: actions/checkout@v4
       - run: sh wavetank/set-up.sh
-      - run: sh wavetank/search.sh quick --format github
+      - run: sh wavetank/search.sh quick --budget 20min --format github
+      # Once you have committed the reproducers of fixed bugs:
+      # - run: wavetank test wavetank-failures/*.yaml --failures wavetank-results/found --format github
       - uses: actions/upload-artifact@v4
         if: ${{ !cancelled() }}
         with: {name: results, path: wavetank-results/}

@@ -6,6 +6,10 @@ sudo tar -xzf tools/wavetank-*-linux-x86_64.tar.gz -C /usr/local --strip-compone
 # A test runs its processes in user namespaces, which Ubuntu 24.04 restricts.
 sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
 wavetank test --install-kafka
-wavetank test --check
+# For a Flink job, and for each service with a recipe, add a line such as these:
+# wavetank test --install-flink 1.20
+# wavetank test --install-recipe rabbitmq
 
 # Build your application and download its dependencies here, because it has no network during a test.
+
+wavetank test --check "${SCENARIO:-wavetank-test.yaml}"

@@ -28,11 +28,11 @@ std::vector<std::string> properties_of_service(const ServiceSpec& service) {
 
 /// The proxy would wait on the service's `port` for a server that listens elsewhere.
 void check_port_properties(const ServiceSpec& service, std::vector<SpecMistake>& mistakes) {
-  for (const std::string& own : service.recipe->properties)
+  for (const std::string& preset : service.recipe->properties)
     for (const std::string& given : service.properties)
-      if (own.ends_with("=${WAVETANK_PORT}") && key_of_property(given) == key_of_property(own) && given != own)
+      if (preset.ends_with("=${WAVETANK_PORT}") && key_of_property(given) == key_of_property(preset) && given != preset)
         mistakes.push_back({{"services", service.name, "properties"},
-                            fmt::format("`{}` is the clients' port", key_of_property(own)),
+                            fmt::format("`{}` is the clients' port", key_of_property(preset)),
                             "set the service's `port` instead"});
 }
 

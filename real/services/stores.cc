@@ -37,7 +37,7 @@ TableRows take_row_cells(std::string_view& text, std::string_view format) {
     if (!row.problem.empty()) return event_files::invalid(row.problem);
     text.remove_prefix(row.bytes);
     for (const event_files::CsvCell& cell : row.cells)
-      if (std::string& own = cells.emplace_back(cell.text); cell.escape != 0) event_files::unescape(cell, own);
+      if (std::string& content = cells.emplace_back(cell.text); cell.escape != 0) event_files::unescape(cell, content);
     return cells;
   }
   std::string_view line = text.substr(0, text.find('\n'));
@@ -93,8 +93,8 @@ std::string wrong_with_header(const std::vector<std::string>& header, std::strin
 bool is_unfinished_file(const std::filesystem::path& name, const std::filesystem::path& pattern) {
   return std::ranges::any_of(name, [&](const std::filesystem::path& part) {
     const char mark = part.native().front();
-    return (mark == '.' || mark == '_') && std::ranges::none_of(pattern, [&](const std::filesystem::path& own) {
-             return own.native().starts_with(mark) && ::fnmatch(own.c_str(), part.c_str(), 0) == 0;
+    return (mark == '.' || mark == '_') && std::ranges::none_of(pattern, [&](const std::filesystem::path& element) {
+             return element.native().starts_with(mark) && ::fnmatch(element.c_str(), part.c_str(), 0) == 0;
            });
   });
 }
@@ -272,8 +272,8 @@ std::vector<std::unique_ptr<Output>> store_outputs(Site& site, const scenarios::
     if (!output.service.empty()) output = with_recipe_reader(output, spec, site.setup, site.world.sandbox.isolated);
     RowReader reader;
     if (!output.command.empty())
-      reader = [commands, own = commands->add(output, spec.directory)](const RowsRead& done) {
-        commands->read(own, done);
+      reader = [commands, command = commands->add(output, spec.directory)](const RowsRead& done) {
+        commands->read(command, done);
       };
     else if (!output.file.empty())
       reader = blocking_reader(site, [folder = site.shared_folder(), output] {

@@ -144,7 +144,7 @@ class TestedJobs(Importing):
                          "engine.transaction_timeout": "1h measured"})
 
     def test_a_limit_that_a_higher_cost_would_break_is_inconclusive_until_the_load_is_given(self):
-        self.model("profiles.measured.json", "config.yaml", settings=["workload.rate=400/s", "workload.keys.count=100"])
+        self.model("profiles.measured.json", "config.yaml", settings=["workload.rate=150/s", "workload.keys.count=100"])
         limit = ("--set", "expect.recovery_time.max=10min", "--seed", "1", "--failures", "")
         self.assertIn("flink-sampled-cost", self.wavetank("run", "job.yaml", *limit, code=6))
         self.wavetank("run", "job.yaml", *limit, "--set", "job.busy=50%")
