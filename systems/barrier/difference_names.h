@@ -67,7 +67,7 @@ inline constexpr DifferenceName kFlinkRpcTimeout{
 inline constexpr DifferenceName kFlinkSampledCost{
     "flink-sampled-cost",
     "The cost of a record was measured on a sample, and a job with production's state can catch up more slowly. Give "
-    "job.busy, or accept this if the sample had as many keys as production."};
+    "job.busy, or accept this if the sample had production's keys and your tasks have their own cores."};
 inline constexpr DifferenceName kFlinkSavepointRead{
     "flink-savepoint-read", "A rescaled task downloaded whole snapshots. Flink reads only its key groups."};
 inline constexpr DifferenceName kFlinkSavepointStop{

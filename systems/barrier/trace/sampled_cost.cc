@@ -9,8 +9,10 @@
 namespace wavetank::barrier {
 namespace {
 
-/// Real jobs caught up as if a record cost up to 2.4 times the sample's figure (docs/model/measurements.md).
-constexpr double kSampledCostFactor = 2.5;
+/// A real job caught up as if a record cost about three times the sample's figure (docs/model/measurements.md).
+constexpr double kSampledCostFactor = 3;
+/// The sample's cost is that of a warm JVM, and a restarted one first compiles the job's code.
+constexpr Duration kJvmWarmUp = 10_s;
 /// Closer to its capacity, a job's recovery has no useful bound.
 constexpr double kMostBoundedShare = 0.99;
 
@@ -25,7 +27,8 @@ std::string sampled_cost_caveat(const scenarios::Scenario& scenario) {
           ? "might not keep up"
           : fmt::format("would be {:.0f} % busy, not {:.0f} %", 100 * kSampledCostFactor * share, 100 * share);
   return fmt::format(
-      "The cost of a record was measured on a sample. With production's state it can be {:g} times as high, and the "
+      "The cost of a record was measured on a sample. With production's state, or on shared cores, it can be {:g} "
+      "times as high, and the "
       "job then {}. Use --set job.busy=… with the figure from Flink's dashboard.",
       kSampledCostFactor, effect);
 }
@@ -34,7 +37,8 @@ Duration sampled_cost_delay(const scenarios::Scenario& scenario, Duration recove
   const double share = utilisation_of(scenario).share();
   const double highest = kSampledCostFactor * share;
   if (highest > kMostBoundedShare) return pipeline::kUnbounded;
-  return Duration{static_cast<int64_t>(static_cast<double>(recovery.ns) * (highest - share) / (1 - highest))};
+  const double growth = (highest - share) / (1 - highest);
+  return recovery == 0_s ? 0_s : kJvmWarmUp + Duration{static_cast<int64_t>(static_cast<double>(recovery.ns) * growth)};
 }
 
 }  // namespace wavetank::barrier
