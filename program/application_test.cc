@@ -30,8 +30,6 @@ constexpr std::string_view kReferenceNote =
     "The reference is the application's own output without faults. It finds what faults change, not what is always "
     "wrong.\n";
 
-void print_progress(const std::string& line) { fmt::print(stderr, "{}\n", escape::terminal(line)); }
-
 class ApplicationTest {
  public:
   /// `number` counts the scenarios of the command from 1.

@@ -8,7 +8,6 @@
 
 #include "cli/commands.h"
 #include "cli/run_one.h"
-#include "env/escape.h"
 #include "program/real_runs.h"
 #include "real/flink/measurements.h"
 #include "real/reference/runtime.h"
@@ -23,8 +22,6 @@ constexpr uint64_t kCostInputSeconds = 40;
 /// them the JDK's own class archive.
 constexpr const char* kProductionJvm =
     "_JAVA_OPTIONS=-XX:TieredStopAtLevel=4 -XX:+BytecodeVerificationRemote -XX:SharedArchiveFile=";
-
-void tell_of_cost_run(const std::string& line) { fmt::print(stderr, "{}\n", escape::terminal(line)); }
 
 void prepare_cost_scenario(scenarios::Scenario& scenario, uint64_t records) {
   scenario.name = scenarios::as_scenario_name(scenario.name + " cost");
@@ -67,13 +64,13 @@ tl::expected<real::Record, int> run_for_costs(const std::string& path, uint64_t 
   if (!opened) return tl::unexpected(opened.error());
   RealRuns& runs = **opened;
   real::RealOptions options = runs.options();
-  options.progress = tell_of_cost_run;
+  options.progress = print_progress;
   const real::Runtime& runtime = real::runtime_of(scenario);
   real::ApplicationSpec& spec = *real::application_of(scenario);
   if (const Result<void> prepared = runtime.prepare(spec, options); !prepared) return failure(prepared.error());
   runs.begin_test();
   if (double load = 0; ::getloadavg(&load, 1) == 1 && load > processors())
-    tell_of_cost_run(
+    print_progress(
         fmt::format("warning: the load average is {:.1f} on {} cores, so the start-up times will be too long.", load,
                     processors()));
   const auto run = [&] {

@@ -95,6 +95,8 @@ std::string real_options_text(const RealRequest& request) {
 
 }  // namespace
 
+void print_progress(const std::string& line) { fmt::print(stderr, "{}\n", escape::terminal(line)); }
+
 int real_failure(const Error& error) {
   if (was_interrupted()) return kInterrupted;
   print_error("{}", escape::terminal(error.message));

@@ -128,5 +128,7 @@ void use_real_options(real::RealOptions options);
 std::optional<real::KafkaInstallation> check_machine(const RealRequest& request, bool with_kafka);
 /// Prints the error with its hint, and returns the exit code.
 int real_failure(const Error& error);
+/// Prints a line about a run in progress to standard error.
+void print_progress(const std::string& line);
 
 }  // namespace wavetank::cli

@@ -24,8 +24,6 @@
 namespace wavetank::cli {
 namespace {
 
-void print_progress(const std::string& line) { fmt::print(stderr, "{}\n", escape::terminal(line)); }
-
 /// Without --budget, the standard set may take this long, and further faults end much earlier.
 constexpr Duration kDefaultBudget = 7200_s;
 constexpr Duration kDefaultFurtherBudget = 600_s;
