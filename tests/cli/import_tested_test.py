@@ -148,7 +148,7 @@ class TestedJobs(Importing):
         limit = ("--set", "expect.recovery_time.max=10min", "--seed", "1", "--failures", "")
         self.assertIn("flink-sampled-cost", self.wavetank("run", "job.yaml", *limit, code=6))
         self.wavetank("run", "job.yaml", *limit, "--set", "job.busy=50%")
-        self.assertIn("measured on a sample", self.wavetank("tune", "job.yaml", "--runs", "6"))
+        self.assertIn("measured on a sample", self.wavetank("tune", "job.yaml", "--runs", "6", code=6))
 
     def test_a_cost_counts_blocking_but_not_the_wait_for_a_core(self):
         for running_s, runnable_s, busy_s in ((1, 3, 4), (0.2, 0, 1), (1, 5, 1)):
