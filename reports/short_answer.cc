@@ -177,7 +177,8 @@ class ShortAnswer {
     const std::vector<std::string> violated = scenarios::violated_by(run_, scenario_.expected_violations);
     const faults::Episode* const episode = slowest_episode(run_);
     if (episode != nullptr && episode->censored && episode->outlasted_input)
-      return "the job caught up only because the input ended.";
+      return "the job caught up only because the input ended. A longer `workload.duration` shows whether and when it "
+             "would recover under load.";
     if (run_.consumer && std::ranges::count(violated, "recovery-time") == 0) {
       const faults::OutputGap& gap = run_.consumer->longest_gap;
       if (!gap.cause.empty() && (std::ranges::count(violated, "output-gap") != 0 || gap.censored || episode == nullptr))
