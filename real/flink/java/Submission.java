@@ -16,11 +16,14 @@ import org.apache.flink.core.execution.JobClient;
 import org.apache.flink.core.execution.PipelineExecutor;
 import org.apache.flink.core.execution.PipelineExecutorFactory;
 import org.apache.flink.core.execution.SavepointFormatType;
+import org.apache.flink.streaming.api.checkpoint.CheckpointedFunction;
+import org.apache.flink.streaming.api.checkpoint.ListCheckpointed;
 import org.apache.flink.streaming.api.environment.CheckpointConfig;
 import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
 import org.apache.flink.streaming.api.environment.StreamExecutionEnvironmentFactory;
 import org.apache.flink.streaming.api.graph.StreamGraph;
 import org.apache.flink.streaming.api.graph.StreamNode;
+import org.apache.flink.streaming.api.operators.UdfStreamOperatorFactory;
 import org.apache.flink.util.TimeUtils;
 
 public final class Submission extends StreamExecutionEnvironment {
@@ -104,10 +107,15 @@ public final class Submission extends StreamExecutionEnvironment {
         + " " + slots.values().stream().reduce(0, Integer::sum) + Redirection.apply(graph, settingsOf(graph)));
   }
 
-  /** Keyed state and broadcast state grow with production's input. */
+  /** Keyed state and broadcast state grow with production's input, and so can the operator state of the job's functions. */
   private static boolean canHaveLargeState(StreamNode node) {
-    return node.getStateKeySerializer() != null
-        || node.getInEdges().stream().anyMatch(edge -> edge.getPartitioner().isBroadcast());
+    if (node.getStateKeySerializer() != null) return true;
+    if (node.getInEdges().stream().anyMatch(edge -> edge.getPartitioner().isBroadcast())) return true;
+    if (!(node.getOperatorFactory() instanceof UdfStreamOperatorFactory)) return false;
+    Object function = ((UdfStreamOperatorFactory<?>) node.getOperatorFactory()).getUserFunction();
+    // Flink's own connectors keep only offsets and transaction ids there.
+    if (function.getClass().getName().startsWith("org.apache.flink.")) return false;
+    return function instanceof CheckpointedFunction || function instanceof ListCheckpointed;
   }
 
   private static long restartDelay(StreamGraph graph) throws Exception {
