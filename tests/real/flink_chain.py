@@ -100,7 +100,7 @@ def read_record(path: Path) -> tuple[list[dict], list[int]]:
 def real_figures(run: dict) -> list[dict[str, float]]:
     """For each kill. The recovery is Wavetank's own figure, and Flink's log divides it.
 
-    If the next kill interrupts a recovery, its length is unknown and counts as infinite. A median tolerates two in five.
+    A recovery that the next kill interrupts counts as infinite. A median tolerates two of those in five.
     """
     events, seen_ns = read_record(Path(run["real"]["record"]))
     kills_ns = [each["at_ns"] for each in events if each["kind"] == "ended" and each["at_ns"] > 0][:len(run["ledger"])]
@@ -210,7 +210,8 @@ class Job:
         def run(folder: Path) -> list[dict[str, float]]:
             write_orders(folder / "orders.jsonl", (first_s + kills * period_s) * model["rate"], model["keys"])
             faults = [kill(first_s + each * period_s, after_s, "worker-1") for each in range(kills)]
-            test = self.write_test(folder, interval_s, {"rate": f"{model['rate']}/s"}, faults, [PRODUCTION_JVM, MEASURE_WORK])
+            orders = {"rate": f"{model['rate']}/s"}
+            test = self.write_test(folder, interval_s, orders, faults, [PRODUCTION_JVM, MEASURE_WORK])
             # The two fault-free runs share the cores. The run with the kills follows, and has them to itself.
             self.wavetank(folder, "test", test, "--wall-time", "--jobs", 2, "--failures", folder,
                           "--keep", folder / "keep", "--json", folder / "results.json")
