@@ -150,6 +150,12 @@ class TestedJobs(Importing):
         self.wavetank("run", "job.yaml", *limit, "--set", "job.busy=50%")
         self.assertIn("measured on a sample", self.wavetank("tune", "job.yaml", "--runs", "6", code=6))
 
+    def test_the_few_partitions_of_a_test_do_not_overload_a_wide_job(self):
+        (self.folder / "wide.yaml").write_text(CONFIG.replace("default: 2", "default: 32"))
+        table = self.model("profiles.measured.json", "wide.yaml", settings=["workload.rate=2000/s", SIZE[1]])
+        self.has(table, {"job.sources.orders.partitions": "32 guessed"})
+        self.assertNotIn("cannot keep up", self.wavetank("validate", "job.yaml"))
+
     def test_a_cost_counts_blocking_but_not_the_wait_for_a_core(self):
         for running_s, runnable_s, busy_s in ((1, 3, 4), (0.2, 0, 1), (1, 5, 1)):
             start = {"progress": 1000, "running_ns": 9e9, "runnable_ns": 0, "busy_ms": 9000}
