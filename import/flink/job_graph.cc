@@ -7,6 +7,8 @@
 #include <algorithm>
 #include <cmath>
 #include <set>
+#include <span>
+#include <utility>
 
 #include "import/flink/flink_text.h"
 #include "import/flink/graph_omissions.h"
@@ -19,6 +21,7 @@ using engine::VertexKind;
 
 constexpr uint32_t kMostOperators = 10;    ///< in a task
 constexpr double kLoadTolerance = 0.05;    ///< as a share of the busiest task's load
+constexpr double kCostTolerance = 0.1;     ///< as a share of the task's own load
 constexpr double kLeastLoad = 0.001;       ///< Flink rounds a lower busy time to zero
 constexpr double kMostCopies = 10;         ///< that a flat map makes of a record
 constexpr uint64_t kLeastState = 100'000;  ///< less is only offsets and counters
@@ -49,6 +52,7 @@ struct PlannedTask {
   double rate_in = 0;          ///< of each parallel task
   uint32_t least = 0;          ///< stateful operators, filters and flat maps
   uint32_t operators = 1;
+  std::optional<double> own_cost = {};  ///< seconds for each input record, in place of the scenario's cost
 };
 
 /// The fewest operators that come close enough to the task's load.
@@ -80,7 +84,8 @@ std::string sink_mode(const FlinkJob& job, const FlinkVertex& vertex) {
 
 class GraphMapper {
  public:
-  GraphMapper(const FlinkJob& job, FlinkChoices& choices) : job_(job), choices_(choices) {}
+  GraphMapper(const FlinkJob& job, FlinkChoices& choices, LoadPrecision precision)
+      : job_(job), choices_(choices), precision_(precision) {}
 
   JobGraph map(const JobLoad& load, const std::vector<SourceRate>& sources, double tasks_as_one) {
     for (size_t i = 0; i < job_.vertices.size(); ++i) plan(job_.vertices[i], load.vertices[i], tasks_as_one);
@@ -91,6 +96,7 @@ class GraphMapper {
     assign_state();
     for (PlannedVertex& planned : planned_) place(planned);
     count_operators();
+    if (precision_ == LoadPrecision::kExact) choose_own_costs();
     graph_.tasks_of_a_slot = static_cast<uint32_t>(tasks_.size());
     for (PlannedVertex& planned : planned_) write(planned);
     return std::move(graph_);
@@ -183,7 +189,8 @@ class GraphMapper {
           {.head = static_cast<size_t>(&planned - planned_.data()), .rate_in = rate_in / planned.parallelism});
     }
     PlannedTask& task = tasks_[planned.task];
-    if (planned.load.busy) task.load = std::max({task.load.value_or(0), *planned.load.busy, kLeastLoad});
+    const double least_load = precision_ == LoadPrecision::kRounded ? kLeastLoad : 0;
+    if (planned.load.busy) task.load = std::max({task.load.value_or(0), *planned.load.busy, least_load});
     task.least += (planned.stateful ? 1 : 0) + (planned.filters || planned.copies_percent != 0 ? 1 : 0);
   }
 
@@ -217,6 +224,17 @@ class GraphMapper {
     }
     graph_.cost = best_cost;
     for (PlannedTask& task : tasks_) task.operators = operators_for(task, best_cost, tolerance);
+  }
+
+  /// One operator can cost far more than a cheap task does, which would overload a task with much of the input.
+  void choose_own_costs() {
+    for (PlannedTask& task : tasks_) {
+      if (!task.load || task.rate_in <= 0) continue;
+      const double measured = *task.load / task.rate_in;
+      if (std::abs(task.operators * graph_.cost - measured) <= kCostTolerance * measured) continue;
+      task.own_cost = measured;
+      task.operators = std::max(1u, task.least);
+    }
   }
 
   /// The simulated vertices of one real vertex, as they are added.
@@ -328,11 +346,21 @@ class GraphMapper {
     const PlannedTask& task = tasks_[planned.task];
     if (&planned != &planned_[task.head]) return 0;
     const bool only_sinks = planned.readers == 0 && std::ranges::all_of(planned.vertex->operators, is_sink);
-    const bool has_a_task = !planned.needs_state && (planned.source != nullptr || only_sinks);
+    const bool has_a_task = !planned.needs_state && !task.own_cost && (planned.source != nullptr || only_sinks);
     if (task.least == 0) return task.operators == 1 && has_a_task ? 0 : task.operators;
     // Its window or filter may belong to a later vertex of the task.
     const bool has_an_operator = planned.stateful || planned.filters || planned.copies_percent != 0 || has_a_task;
     return std::max(task.operators - task.least, has_an_operator ? 0u : 1u);
+  }
+
+  /// The task's first operator, which gets all its input, bears its whole cost. `state` is beside the chain.
+  void set_own_costs(const PlannedVertex& planned, size_t first, const std::string& state) {
+    const PlannedTask& task = tasks_[planned.task];
+    if (!task.own_cost) return;
+    double seconds = &planned == &planned_[task.head] ? *task.own_cost : 0;
+    for (engine::VertexSpec& vertex : std::span(graph_.job.vertices).subspan(first))
+      if (vertex.kind == VertexKind::kOperator && std::ranges::count(vertex.settings, "cost", &Setting::key) == 0)
+        vertex.settings.push_back({"cost", {cost_text(vertex.name == state ? 0 : std::exchange(seconds, 0))}});
   }
 
   Chain begin_chain(const PlannedVertex& planned) {
@@ -363,6 +391,7 @@ class GraphMapper {
     const uint32_t maps = maps_for(planned);
     for (uint32_t i = 0; i < maps; ++i) append(chain, "map", {});
     if (maps > 0) chain.parts.push_back(fmt::format("{} map{}", maps, maps == 1 ? "" : "s"));
+    set_own_costs(planned, first, state);
     if (const auto lookup = std::ranges::find_if(vertex.operators, is_async_lookup); lookup != vertex.operators.end())
       add_lookup(chain, *lookup);
     if (!state.empty()) chain.from.push_back(state);
@@ -389,6 +418,7 @@ class GraphMapper {
 
   const FlinkJob& job_;
   FlinkChoices& choices_;
+  const LoadPrecision precision_;
   std::vector<PlannedVertex> planned_;
   std::vector<PlannedTask> tasks_;
   std::set<std::string> names_;
@@ -397,9 +427,13 @@ class GraphMapper {
 
 }  // namespace
 
+std::string cost_text(double seconds) {
+  return format_option(CpuTime{std::max(1ll, std::llround(rounded(std::min(seconds, 1e4)) * 1e12))});
+}
+
 JobGraph map_graph(const FlinkJob& job, const JobLoad& load, const std::vector<SourceRate>& sources,
-                   double tasks_as_one, FlinkChoices& choices) {
-  return GraphMapper(job, choices).map(load, sources, tasks_as_one);
+                   double tasks_as_one, FlinkChoices& choices, LoadPrecision precision) {
+  return GraphMapper(job, choices, precision).map(load, sources, tasks_as_one);
 }
 
 }  // namespace wavetank::imports

@@ -33,9 +33,18 @@ struct JobGraph {
   std::map<std::string, uint64_t> state_bytes;  ///< by stateful simulated operator: of the real vertex, if reported
 };
 
+/// A cost per record as a scenario gives it. It is at least 1ps, because 0s means the default cost.
+std::string cost_text(double seconds);
+
+/// How precisely the busy times of a JobLoad are known.
+enum class LoadPrecision : uint8_t {
+  kRounded,  ///< by Flink's metrics; the caller fits the cost per record to the busiest task
+  kExact,    ///< a task whose load is no multiple of the cost per record gets a cost of its own
+};
+
 /// One simulated task stands for `tasks_as_one` real ones. Every operator and edge that the graph does not reproduce is
 /// named in `choices`.
 JobGraph map_graph(const FlinkJob& job, const JobLoad& load, const std::vector<SourceRate>& sources,
-                   double tasks_as_one, FlinkChoices& choices);
+                   double tasks_as_one, FlinkChoices& choices, LoadPrecision precision = LoadPrecision::kRounded);
 
 }  // namespace wavetank::imports

@@ -160,8 +160,7 @@ class Mapper {
     const barrier::Utilisation unit = barrier::utilisation_of(scenario);
     const double seconds =
         std::min(1e-3 * (measured ? graph_.utilisation / unit.task : kGuessedLoad / unit.share()), 1e4);
-    choices_.choose(key, format_option(CpuTime{std::max(1ll, std::llround(rounded(seconds) * 1e12))}),
-                    measured ? Basis::kDerived : Basis::kGuessed,
+    choices_.choose(key, cost_text(seconds), measured ? Basis::kDerived : Basis::kGuessed,
                     measured ? fmt::format("busy time per record of {}", graph_.busiest)
                              : "for a load of 50 %; Flink reports no busy time");
     if (measured) name_load_differences(scenario, seconds);

@@ -98,19 +98,20 @@ class TestedDraft {
     const double state = choose_tested_state(tested_, choices_);
     job_.checkpoints = FlinkCheckpoints{.state_bytes = static_cast<uint64_t>(state)};
     for (const TestedChain& chain : tested_.chains) add_vertex(chain, state);
+    for (const SourceRate& source : sources_) choose_source(source);
     share_rates();
     for (size_t i = 0; i < tested_.chains.size(); ++i) add_load(i);
-    const double busiest = normalise_loads();
     FlinkChoices omissions(job_);
-    JobGraph graph = map_graph(job_, load_, sources_, 1, omissions);
+    JobGraph graph = map_graph(job_, load_, sources_, 1, omissions, LoadPrecision::kExact);
     choices_.add_findings(omissions);
     for (size_t i = 0; i < tested_.chains.size(); ++i) graph.vertices[i].real = described(tested_.chains[i]);
     draft.add_graph(graph.job, graph.vertices);
-    choose_ends(draft.sinks());
+    choose_sinks(draft.sinks());
     choose_state_shares(graph, state);
     choose_slots();
-    const bool has_cost = busiest > 0 && !choices_.given("job.busy") && !choices_.given("engine.costs.per_record");
-    if (has_cost) choose_cost(graph.cost * busiest, busiest);
+    const bool has_cost =
+        graph.utilisation > 0 && !choices_.given("job.busy") && !choices_.given("engine.costs.per_record");
+    if (has_cost) choose_cost(graph.cost, graph.utilisation);
     if (!choices_.given("job.busy") && !has_cost)
       choices_.guess("job.busy", "40%", "it decides how fast the job catches up; --measure-cost measures it");
     draft.complete(default_parallelism_);
@@ -173,6 +174,31 @@ class TestedDraft {
     job_.vertices.push_back(std::move(vertex));
   }
 
+  /// Whether the model would chain the source to a vertex over which Flink spreads its records, as after rebalance().
+  bool is_rebalanced(const FlinkVertex& source) const {
+    return std::ranges::any_of(job_.vertices, [&](const FlinkVertex& reader) {
+      return reader.parallelism == source.parallelism && reader.inputs.size() == 1 &&
+             reader.inputs.front().id == source.id && reader.inputs.front().ship_strategy != "FORWARD" &&
+             reader.inputs.front().ship_strategy != "HASH";
+    });
+  }
+
+  void choose_source(const SourceRate& source) {
+    const TestedChain& chain = tested_.chains[source.vertex];
+    FlinkVertex& vertex = job_.vertices[source.vertex];
+    const std::string key = "job.sources." + source.name;
+    choose_tested_source(tested_, {chain, source.name, vertex.parallelism}, inputs_.topics, choices_);
+    const uint32_t partitions = std::max(1u, choices_.value_of(key + ".partitions", vertex.parallelism));
+    if (chain.cost && partitions < vertex.parallelism && is_rebalanced(vertex)) {
+      // The model redistributes records only between different parallelisms.
+      vertex.parallelism = partitions;
+      choices_.choose(key + ".parallelism", std::to_string(partitions), Basis::kDerived,
+                      "the tasks that have a partition; the job rebalances their records");
+    } else if (chain.own_parallelism != 0) {
+      choices_.choose(key + ".parallelism", std::to_string(chain.own_parallelism), Basis::kRead, "the job's code");
+    }
+  }
+
   /// As JobDraft::complete() will: sources without a rate of their own share the rest of the total.
   void share_rates() {
     const auto per_second = [&](const std::string& key) {
@@ -206,30 +232,13 @@ class TestedDraft {
     load_.vertices.push_back(load);
   }
 
-  /// map_graph() takes a tiny load for a rounding error, so it gets shares of the highest one. Returns that one.
-  double normalise_loads() {
-    double busiest = 0;
-    for (const VertexLoad& load : load_.vertices) busiest = std::max(busiest, load.busy.value_or(0));
-    for (VertexLoad& load : load_.vertices)
-      if (load.busy && busiest > 0) *load.busy /= busiest;
-    return busiest;
-  }
-
   /// `sinks` are in the order of their chains.
-  void choose_ends(const std::vector<std::string>& sinks) {
+  void choose_sinks(const std::vector<std::string>& sinks) {
     // A SQL script among the files has chosen modes by the names of its tables.
     std::vector<Choice> earlier = choices_.all();
     earlier.insert(earlier.end(), choices_.questions().begin(), choices_.questions().end());
     for (const Choice& choice : earlier)
       if (choice.key.starts_with("job.sinks.") && choice.basis != Basis::kGiven) choices_.drop(choice.key);
-    for (const SourceRate& source : sources_) {
-      const TestedChain& chain = tested_.chains[source.vertex];
-      if (chain.own_parallelism != 0)
-        choices_.choose("job.sources." + source.name + ".parallelism", std::to_string(chain.own_parallelism),
-                        Basis::kRead, "the job's code");
-      choose_tested_source(tested_, {chain, source.name, job_.vertices[source.vertex].parallelism}, inputs_.topics,
-                           choices_);
-    }
     size_t next = 0;
     for (const TestedChain& chain : tested_.chains)
       if (chain.sink) choose_tested_sink(tested_, {chain, sinks.at(next++)}, inputs_.topics, choices_);
@@ -269,8 +278,7 @@ class TestedDraft {
   }
 
   void choose_cost(double seconds, double busiest) {
-    const std::string cost =
-        format_option(CpuTime{std::max(1ll, std::llround(rounded(std::min(seconds, 1e4)) * 1e12))});
+    const std::string cost = cost_text(seconds);
     choices_.choose("engine.costs.per_record", cost, Basis::kMeasured,
                     fmt::format("the busiest tasks are {:.0f} % busy at this rate", 100 * busiest));
     choices_.choose("engine.costs.per_byte_serialised", "1ps", Basis::kDerived, "included in the cost per record");

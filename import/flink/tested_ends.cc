@@ -77,7 +77,7 @@ void choose_tested_partitions(const TestedJob& tested, const TestedEnd& source, 
     return choices.guess(
         key, std::to_string(source.parallelism),
         fmt::format("one for each task; with the test's {}, idle tasks would hold back the watermark", partitions));
-  // The model charges a source at least one unit of the cost, so a few readers could overload where Flink's do not.
+  // The few readers of the test's topic could be overloaded at production's rate, where production's are not.
   const auto has_cost = [](const TestedChain& chain) { return chain.cost.has_value(); };
   if (partitions < source.parallelism && std::ranges::any_of(tested.chains, has_cost))
     return choices.guess(key, std::to_string(source.parallelism),

@@ -94,7 +94,8 @@ std::vector<Field> all_fields(std::span<const SystemKind> systems) {
   std::vector<Field> all;
   for (const SystemKind& kind : systems) {
     const bool first = all.empty();
-    const ShortForms& short_forms = short_forms_of(Scenario(kind));
+    const Scenario scenario(kind);
+    const ShortForms& short_forms = short_forms_of(scenario);
     for (Field& field : FieldList(kind).take()) {
       if (const std::string sentence = short_forms.describe(field.path); !sentence.empty())
         field.summary += " " + sentence;

@@ -13,9 +13,8 @@ inline constexpr DifferenceName kFlinkAdaptiveSlotTimeout{
     "resource-wait-timeout is raised."};
 inline constexpr DifferenceName kFlinkCrashDetection{
     "flink-crash-detection",
-    "The job used up its restarts after a crash that Flink notices "
-    "only through heartbeats, and a worker was back within "
-    "the heartbeat timeout. Or its restart delay began at such a crash, and so earlier than Flink's."};
+    "The job used up its restarts after a crash that Flink notices only through heartbeats, and a worker was back "
+    "within the heartbeat timeout. Or its restart delay began at such a crash, and so earlier than Flink's."};
 inline constexpr DifferenceName kFlinkHangTimeouts{
     "flink-hang-timeouts", "The job restarted because a deployment or a commit hung. Flink keeps waiting."};
 inline constexpr DifferenceName kFlinkHeartbeatPhase{

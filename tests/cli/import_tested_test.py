@@ -156,6 +156,36 @@ class TestedJobs(Importing):
         self.has(table, {"job.sources.orders.partitions": "32 guessed"})
         self.assertNotIn("cannot keep up", self.wavetank("validate", "job.yaml"))
 
+    def overloads(self, operators, costs_us, *settings):
+        """Whether the model of a job with 32 tasks and these costs of a record cannot keep up with 2,000 a second."""
+        (self.folder / "wide.yaml").write_text(CONFIG.replace("default: 2", "default: 32"))
+        start = {"progress": 1000, "running_ns": 0, "runnable_ns": 0, "busy_ms": 0}
+        timed = [{"operators": {name: {"in": 2000, "out": 2000}},
+                  "work": [start, start | {"progress": 2000, "running_ns": cost * 1e6}]}
+                 for name, cost in costs_us.items()]
+        self.model(measurements(operators, [stream("counts")], cost={"tasks": timed}), "wide.yaml",
+                   settings=["workload.rate=2000/s", SIZE[1], *settings])
+        return "cannot keep up" in self.wavetank("validate", "job.yaml")
+
+    def test_a_single_reader_is_overloaded_only_by_its_own_cost(self):
+        one = "job.sources.orders.partitions=1"
+        self.assertFalse(self.overloads(keyed_job(), {"Source: orders": 10, "count": 8000}, one))
+        self.assertTrue(self.overloads(keyed_job(), {"Source: orders": 600, "count": 8000}, one))
+
+    def test_a_cheap_filter_is_not_charged_for_the_costly_operator_behind_it(self):
+        job = [source(), operator("rare", "Source: orders", records=(100, 1), task="Source: orders"),
+               operator("score", "rare", records=(1, 1), state=((1, 400),)),
+               operator("Sink: Writer", "score", records=(1, 1), task="score")]
+        self.assertFalse(self.overloads(job, {"Source: orders": 10, "score": 600_000}))
+        self.assertTrue(self.overloads(job, {"Source: orders": 10, "score": 2_000_000}))
+
+    def test_a_rebalance_spreads_the_records_of_a_single_reader(self):
+        job = [source(), operator("score", "Source: orders"), operator("Sink: Writer", "score", task="score")]
+        job[1]["inputs"][0]["ship_strategy"] = "REBALANCE"
+        one = "job.sources.orders.partitions=1"
+        self.assertFalse(self.overloads(job, {"Source: orders": 10, "score": 8000}, one))
+        self.assertTrue(self.overloads(job, {"Source: orders": 600, "score": 8000}, one))
+
     def test_a_cost_counts_blocking_but_not_the_wait_for_a_core(self):
         for running_s, runnable_s, busy_s in ((1, 3, 4), (0.2, 0, 1), (1, 5, 1)):
             start = {"progress": 1000, "running_ns": 9e9, "runnable_ns": 0, "busy_ms": 9000}

@@ -28,8 +28,7 @@ std::string sampled_cost_caveat(const scenarios::Scenario& scenario) {
           : fmt::format("would be {:.0f} % busy, not {:.0f} %", 100 * kSampledCostFactor * share, 100 * share);
   return fmt::format(
       "The cost of a record was measured on a sample. With production's state, or on shared cores, it can be {:g} "
-      "times as high, and the "
-      "job then {}. Use --set job.busy=… with the figure from Flink's dashboard.",
+      "times as high, and the job then {}. Use --set job.busy=… with the figure from Flink's dashboard.",
       kSampledCostFactor, effect);
 }
 
