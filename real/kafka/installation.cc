@@ -59,9 +59,10 @@ Result<std::string> copy_maven_dependencies(const std::string& name, const std::
   Result<void> written = io::write_file(home / "pom.xml", fmt::format(kMavenPom, elements));
   if (written && only_central) written = io::write_file(home / "settings.xml", kOnlyMavenCentral);
   if (!written) return tl::unexpected(written.error());
-  // The folder gets its name only when it is complete.
+  // The folder gets its name only when it is complete. Without `noreset`, Maven writes escape codes even into a file.
   const std::string command = fmt::format(
-      "cd {} && mvn --batch-mode --quiet {}dependency:copy-dependencies -DoutputDirectory=partial >&2 && mv partial {}",
+      "cd {} && mvn --batch-mode --quiet -Djansi.noreset=true {}dependency:copy-dependencies -DoutputDirectory=partial "
+      ">&2 && mv partial {}",
       escape::shell(home.string()), only_central ? "--global-settings settings.xml " : "", folder.filename().string());
   if (std::system(command.c_str()) != 0)
     return missing_piece("Maven could not download " + name, "its messages are above");
