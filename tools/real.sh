@@ -16,13 +16,20 @@ real_deterministic() {
   "${measure[@]}"
 }
 
+with_flink_jobs() {
+  need "${packages[@]}" && with_kafka || return
+  compile release "wavetank" wavetank || return 1
+  step "installing Flink" build/release/wavetank test --install-flink 2 || return 1
+  step "building the Flink jobs" mvn --batch-mode -f examples/flink/pom.xml package || return 1
+}
+
+real_flink_folders() {
+  with_flink_jobs || return
+  step "checkpoints in a local folder" python3 -B tests/real/flink_folders_test.py build/release/wavetank
+}
+
 real_flink() {
-  if [[ ! " $* " =~ \ (--help|--table)\  ]]; then
-    need "${packages[@]}" && with_kafka || return
-    compile release "wavetank" wavetank || return 1
-    step "installing Flink" build/release/wavetank test --install-flink 2 || return 1
-    step "building the Flink jobs" mvn --batch-mode -f examples/flink/pom.xml package || return 1
-  fi
+  [[ " $* " =~ \ (--help|--table)\  ]] || with_flink_jobs || return
   python3 -B tests/real/flink_jobs.py build/release/wavetank "$@"
 }
 
@@ -66,6 +73,7 @@ real() {
     --clients) real_clients "${@:2}"; return ;;
     --applications) need postgresql mariadb-server-core mariadb-client-core redis-server || return ;;
     --deterministic) real_deterministic "${@:2}"; return ;;
+    --flink-folders) real_flink_folders; return ;;
     --flink) real_flink "${@:2}"; return ;;
     *) usage; return 2 ;;
   esac
