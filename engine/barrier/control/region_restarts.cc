@@ -120,7 +120,7 @@ void RegionRestarts::back_off(Region& region, Time now, Actions& actions) {
   const std::optional<Duration> delay = execution_.backoff_.failed(now, execution_.random_);
   if (!delay) {
     actions.emplace_back(Execution::GivenUp{});
-    for (Execution::Action& action : execution_.end()) actions.emplace_back(std::move(action));
+    for (const Execution::Action& action : execution_.end()) actions.emplace_back(action);
     return;
   }
   region.resume_at = next_restart_ = now + *delay;
@@ -257,8 +257,8 @@ RegionRestarts::Actions RegionRestarts::start(uint32_t number, Region& region, T
   for (const uint32_t task : tasks_of_[number]) {
     if (status(task).newer || (status(task).lost && config_.checkpoint.rollback)) {
       execution_.restart_whole_job();
-      for (Execution::Action& action : execution_.fail(task, FailureReason::kSink, now))
-        actions.emplace_back(std::move(action));
+      for (const Execution::Action& action : execution_.fail(task, FailureReason::kSink, now))
+        actions.emplace_back(action);
       return actions;
     }
     if (status(task).lost && !expiry_policy(config_).skips_on_restore) {
