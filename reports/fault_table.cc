@@ -113,9 +113,11 @@ class TableTimes {
 
 FaultCell fault_cell(const std::optional<SeedRange>& range, std::optional<Duration> limit, const TableTimes& format) {
   if (!range) return {};
-  if (!limit) return {format.text(*range)};
-  const bool missed = range->censored || range->most > *limit;
-  return {format.text(*range), missed ? FaultCell::Status::kMissed : FaultCell::Status::kMet};
+  FaultCell cell{format.text(*range)};
+  cell.is_range = cell.text != format.text(SeedRange{range->most, range->most, range->censored});
+  if (limit)
+    cell.status = range->censored || range->most > *limit ? FaultCell::Status::kMissed : FaultCell::Status::kMet;
+  return cell;
 }
 
 /// A check can fail or stay open for a reason that no row shows, and then no row may claim to meet its limit.

@@ -14,6 +14,7 @@ struct FaultCell {
 
   std::string text = "–";  ///< "24.1–27.0 s"
   Status status = Status::kNotJudged;
+  bool is_range = false;  ///< the text has the lowest figure too
 };
 
 struct FaultRow {

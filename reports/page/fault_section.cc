@@ -23,11 +23,17 @@ void write_fault_row(Html& html, const FaultRow& row, bool with_gap) {
   if (with_gap) write_fault_cell(html, row.output_gap);
 }
 
+bool repeats_tiles(const FaultTable& table, size_t runs) {
+  const FaultRow& row = table.rows.front();
+  return table.rows.size() == 1 &&
+         (runs == 1 || (row.remark.empty() && !row.recovery.is_range && !row.output_gap.is_range));
+}
+
 }  // namespace
 
 void write_fault_table(Html& html, const ScenarioFigures& one) {
   const FaultTable table = fault_table(one);
-  if (table.rows.empty() || table.rows.size() * one.runs.size() == 1) return;
+  if (table.rows.empty() || repeats_tiles(table, one.runs.size())) return;
   Columns figures = number_columns({capitalized(table.recovery_title)});
   if (!table.gap_title.empty()) figures.names.push_back(capitalized(table.gap_title));
   const Element div(html, "div", {{"class", "panel usual"}});

@@ -6,7 +6,7 @@
 
 namespace wavetank::reports {
 
-/// Writes nothing if the key figures above say the same, as for one fault in one run.
+/// Writes nothing if the key figures above say the same, as for one fault whose figures no seed changes.
 void write_fault_table(Html& html, const ScenarioFigures& one);
 
 }  // namespace wavetank::reports

@@ -157,6 +157,13 @@ void write_footnotes(Html& html, const SuiteResult& suite, const std::vector<Sce
     if (!note.empty()) html.prose("p", {{"class", "footnote"}}, note);
 }
 
+/// It names its run, because the chart above can show another seed.
+std::string time_spent_of(const SuiteResult& suite, const RunResult& run, bool name_scenario) {
+  if (name_scenario) return fmt::format("`{}`: {}", run.scenario, time_spent_sentence(run));
+  if (suite.runs.size() == 1) return time_spent_sentence(run);
+  return fmt::format("With seed {}, the recovery spent {}.", run.seed, time_spent_clause(run));
+}
+
 void write_first_screen(Html& html, const Contents& page, const std::vector<ScenarioFigures>& all,
                         const RunResult* run) {
   const SuiteResult& suite = page.suite;
@@ -187,8 +194,7 @@ void write_first_screen(Html& html, const Contents& page, const std::vector<Scen
     write_best_remedy(html, *run, several);
   }
   if (run != nullptr && !run->time_spent.empty())
-    html.prose("p", {{"class", "explanation"}},
-               (several ? fmt::format("`{}`: ", run->scenario) : "") + time_spent_sentence(*run));
+    html.prose("p", {{"class", "explanation"}}, time_spent_of(suite, *run, several));
   write_footnotes(html, suite, all);
 }
 

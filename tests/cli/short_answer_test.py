@@ -49,6 +49,15 @@ class ShortAnswer(unittest.TestCase):
         return [episode["total_ns"] / 1e9 for run in self.runs for episode in run["episodes"]
                 if fault in episode["faults"]]
 
+    def test_the_page_has_a_row_for_a_single_fault_only_if_the_seeds_differ(self):
+        for downtime, has_row in (("3s", True), ("150s", False)):
+            self.answer(0, f"faults=[{{id: long, at: 40s, phase: fixed, kill: workers, restart_after: {downtime}}}]",
+                        "workload.duration=5min", "expect.recovery_time.max=10min")
+            self.assertEqual(any(re.search("–| to ", cell) for cell in self.rows["long"]), has_row, self.rows)
+            page = (self.folder / "out.html").read_text()
+            self.assertEqual("from the fastest to the slowest seed" in page, has_row)
+        self.assertRegex(page, r"With seed \d+, the recovery spent")
+
     def test_each_fault_has_its_own_range_of_recoveries_and_its_output_gap(self):
         text = self.answer(0)
         self.assertLessEqual(len(text.splitlines()), 18, text)
