@@ -78,12 +78,15 @@ try_package() {
 }
 
 try_packages() {
-  local digest release status=0
+  local digest release tarball status=0 several=yes
   need mmdebstrap "${real_packages[@]}" && build_client java || return
   digest=$(build/release/wavetank run smoke --seed 1 --failures '' | grep -oE '\b[0-9a-f]{32}\b') || return 1
   for release in $(printf '%s\n' "$(this_release)" trixie | uniq); do
-    step "trying the tarball on a bare $release" try_tarball "$release" "$digest" || status=1
+    # Each trial keeps at most one core busy.
+    step "trying the tarball on a bare $release" try_tarball "$release" "$digest" &
+    tarball=$!
     step "trying the wheel on a bare $release" try_wheel "$release" "$digest" || status=1
+    wait "$tarball" || status=1
   done
   step "trying the Debian package on a bare $(this_release)" try_package "$digest" || status=1
   return "$status"
