@@ -172,6 +172,13 @@ class TestedJobs(Importing):
         self.assertFalse(self.overloads(keyed_job(), {"Source: orders": 10, "count": 8000}, one))
         self.assertTrue(self.overloads(keyed_job(), {"Source: orders": 600, "count": 8000}, one))
 
+    def test_a_limit_is_inconclusive_if_a_higher_cost_would_overload_a_single_reader(self):
+        limit = ("--set", "expect.recovery_time.max=10min", "--seed", "1", "--failures", "")
+        for cost_us, code in ((10, 0), (200, 6)):
+            self.overloads(keyed_job(), {"Source: orders": cost_us, "count": 500}, "job.sources.orders.partitions=1")
+            output = self.wavetank("run", "job.yaml", *limit, code=code)
+        self.assertIn("flink-sampled-cost", output)
+
     def test_a_cheap_filter_is_not_charged_for_the_costly_operator_behind_it(self):
         job = [source(), operator("rare", "Source: orders", records=(100, 1), task="Source: orders"),
                operator("score", "rare", records=(1, 1), state=((1, 400),)),

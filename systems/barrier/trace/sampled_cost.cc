@@ -3,6 +3,8 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "systems/barrier/text/utilisation.h"
 #include "systems/pipeline/caveats.h"
 
@@ -16,12 +18,18 @@ constexpr Duration kJvmWarmUp = 10_s;
 /// Closer to its capacity, a job's recovery has no useful bound.
 constexpr double kMostBoundedShare = 0.99;
 
+/// utilisation_of() spreads a source's input over all its tasks, although only those with a partition read.
+double busiest_share(const scenarios::Scenario& scenario) {
+  return std::max(utilisation_of(scenario).share(),
+                  pipeline::system_of(scenario).busy_share(scenario, input_rates(scenario)));
+}
+
 }  // namespace
 
 std::string sampled_cost_caveat(const scenarios::Scenario& scenario) {
   const CpuTime sampled = pipeline::pipeline_of(scenario).flink_sampled_cost;
   if (sampled.ps == 0 || sampled != pipeline::engine_of(scenario).costs.per_record) return "";
-  const double share = utilisation_of(scenario).share();
+  const double share = busiest_share(scenario);
   const std::string effect =
       kSampledCostFactor * share > kMostBoundedShare
           ? "might not keep up"
@@ -33,7 +41,7 @@ std::string sampled_cost_caveat(const scenarios::Scenario& scenario) {
 }
 
 Duration sampled_cost_delay(const scenarios::Scenario& scenario, Duration recovery) {
-  const double share = utilisation_of(scenario).share();
+  const double share = busiest_share(scenario);
   const double highest = kSampledCostFactor * share;
   if (highest > kMostBoundedShare) return pipeline::kUnbounded;
   const double growth = (highest - share) / (1 - highest);
