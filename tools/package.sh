@@ -78,6 +78,7 @@ try_package() {
 }
 
 try_packages() {
+  # shellcheck disable=SC2034 # step() reads `several`
   local digest release tarball status=0 several=yes
   need mmdebstrap "${real_packages[@]}" && build_client java || return
   digest=$(build/release/wavetank run smoke --seed 1 --failures '' | grep -oE '\b[0-9a-f]{32}\b') || return 1

@@ -7,6 +7,7 @@
 
 #include "systems/barrier/text/utilisation.h"
 #include "systems/pipeline/caveats.h"
+#include "systems/pipeline/scale/scale.h"
 
 namespace wavetank::barrier {
 namespace {
