@@ -49,6 +49,8 @@ std::optional<Obstacle> unavailable_service(const Activity& activity, const Prog
     const RecordedNode& service = activity.nodes()[node];
     const bool absent = std::ranges::count(survey.absent, node) != 0;
     if (service.kind() != NodeKind::kService || (absent && !stuck)) continue;
+    // A model's checkpoint store is a folder in a real run, so its node never has a process.
+    if (service.role == "store" && activity.process(node).started == Time{}) continue;
     const std::string state =
         absent ? "is down or cut off permanently" : service_outage_text(service, activity.process(node), survey.at);
     if (!state.empty())

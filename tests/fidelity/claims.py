@@ -61,9 +61,10 @@ def recorded() -> dict[str, tuple[list[str], Situations]]:
     for row in map(json.loads, (HERE / "plans/measured/flink-production.jsonl").read_text().splitlines()):
         network_fault = "worker partition" if "partition" in row["scenario"]["faults"][0] else "delay"
         flink[network_fault if "slowest_s" in row["real"] else "drawn plan"] += 1
+    flink["usual failure"] = len((HERE / "plans/measured/flink-usual.jsonl").read_text().splitlines())
     chosen = chosen_plans()
     return {
-        "flink-2": (["fidelity.py", "catch_up.py", "plans/production.py"], flink + plans["flink"]),
+        "flink-2": (["fidelity.py", "catch_up.py", "plans/production.py", "plans/usual.py"], flink + plans["flink"]),
         "kafka-consumer": (["plans/measure.py"], plans["librdkafka"] + plans["java"]),
         "flink-1.12": (["published.py"],
                        Situations(f"published {fault_of(row['scenario'])}" for row in rows("published.csv"))),

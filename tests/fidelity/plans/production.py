@@ -138,13 +138,13 @@ def read_run(plan: Plan, folder: Path, run: dict) -> dict:
             "startup_ms": (ready["at_ns"] - started_ns) // 10**6, "scenario": scenario}
 
 
-def simulate(program: str, row: dict, seed: int) -> Figures:
+def simulate(program: str, row: dict, seed: int, *more: str) -> Figures:
     """One seed, because a suite keeps no timeline of a run that passes. Loading classes takes no virtual time."""
     startup = f"engine.startup={{process: {row['startup_ms']}ms, first_tasks: 0s, tasks: 0s, snapshot: 0s}}"
     with tempfile.TemporaryDirectory() as name:
         Path(name, "plan.yaml").write_text(json.dumps(row["scenario"]))
         done = subprocess.run([program, "run", "plan.yaml", "--set", startup, "--seed", str(seed), "--failures", "",
-                               "--json", "results.json"], cwd=name, capture_output=True, text=True, check=False)
+                               "--json", "results.json", *more], cwd=name, capture_output=True, text=True, check=False)
         if done.returncode not in (0, 1, 6):
             sys.exit(f"plan {row['plan']} cannot be simulated:\n{done.stdout}{done.stderr}")
         (run,) = json.loads(Path(name, "results.json").read_text())["runs"]

@@ -1,8 +1,13 @@
 // Runs a JobManager, and submits a job that copies orders. With stateful=true, they pass through keyed state.
 // With rpc.delay=AFTER,LENGTH,DELAY in milliseconds, RPCs are delayed for a time that counts from the submission.
+// A restarted JobManager submits the job anew, unless resubmit is `never`, or `checkpoint` to restore the latest one.
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Comparator;
 import org.apache.flink.api.common.eventtime.WatermarkStrategy;
 import org.apache.flink.api.common.serialization.SimpleStringSchema;
 import org.apache.flink.configuration.Configuration;
@@ -25,6 +30,11 @@ public final class FlinkCopy {
     flink.setString("execution.checkpointing.dir", "file://" + System.getenv("WAVETANK_SHARED"));
     DelayingRelay relay = settings.get("rpc.delay") == null ? null : relayRpcs(flink);
     new StandaloneSessionClusterEntrypoint(flink).startCluster();
+    Path shared = Path.of(System.getenv("WAVETANK_SHARED"));
+    if (settings.get("resubmit") != null && !shared.resolve("submitted").toFile().createNewFile()) {
+      if (settings.get("resubmit").equals("never")) Thread.currentThread().join();
+      flink.setString("execution.state-recovery.path", latestCheckpoint(shared).toURI().toString());
+    }
 
     var environment = StreamExecutionEnvironment.createRemoteEnvironment("localhost", 8081, flink);
     DataStream<String> orders = environment.fromSource(source(settings), WatermarkStrategy.noWatermarks(), "orders");
@@ -37,6 +47,16 @@ public final class FlinkCopy {
       relay.delay(times.get(0), times.get(1), times.get(2));
     }
     Thread.currentThread().join();
+  }
+
+  private static File latestCheckpoint(Path folder) throws Exception {
+    try (var files = Files.walk(folder)) {
+      return files
+          .filter(file -> file.endsWith("_metadata"))
+          .map(file -> file.getParent().toFile())
+          .max(Comparator.comparingInt(checkpoint -> Integer.parseInt(checkpoint.getName().substring("chk-".length()))))
+          .orElseThrow();
+    }
   }
 
   private static DelayingRelay relayRpcs(Configuration flink) throws Exception {
