@@ -25,6 +25,15 @@ struct RecoveryPhases {
   Duration catch_up;
 };
 
+/// Of a fault that delayed results by a bounded time and stopped nothing (slowdown.h).
+struct Slowdown {
+  Duration length;            ///< for how long the fault made results late
+  Duration greatest_delay;    ///< beyond the allowance
+  Duration by_duration;       ///< the recovery time, from the first effect until results are on time
+  Duration by_delay;          ///< `greatest_delay`, and the time from the fault's end until results are on time
+  bool counts_delay = false;  ///< the episode lasts `by_delay`, and so begins later than the first effect
+};
+
 /// A recovery: from a fault's first effect until the job runs and its results are on time again.
 struct Episode {
   std::vector<std::string> faults;  ///< ids of the faults it is blamed on
@@ -39,6 +48,7 @@ struct Episode {
   bool outlasted_input = false;  ///< the job caught up only after its input had ended; censored or projected
   /// Results were held back for longer than the measured recovery explains (cross_check.h). It is then also censored.
   bool understated = false;
+  std::optional<Slowdown> slowdown = {};  ///< only a simulation recognises one
   Duration total() const { return ended - began; }
   /// Whether there was anything to recover from: a restart, or time without the progress of the baseline. Results hold
   /// no other episodes, so that every limit, quantile and sum is over the same ones.
@@ -79,9 +89,10 @@ struct LedgerEntry {
 };
 
 BOOST_DESCRIBE_STRUCT(RecoveryPhases, (), (detect, elect, restart, wait_for_slots, restore, replay, catch_up))
+BOOST_DESCRIBE_STRUCT(Slowdown, (), (length, greatest_delay, by_duration, by_delay, counts_delay))
 BOOST_DESCRIBE_STRUCT(Episode, (),
                       (faults, began, ended, censored, disturbance, attempts, phases, without_commit, outlasted_input,
-                       understated))
+                       understated, slowdown))
 BOOST_DESCRIBE_STRUCT(LedgerEntry, (), (id, kind, started, ended, first_effect, start, end, touched, idle, what))
 
 }  // namespace wavetank::faults

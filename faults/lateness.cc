@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <optional>
 #include <utility>
 
 #include "faults/shutdown_signals.h"
@@ -23,6 +24,18 @@ Time deadline_of(const TimedStep& step, Time due, const UsualDelay& usual, std::
   return hit || step.commit_cycle > 0_s
              ? deadline
              : std::max({deadline, due + usual.batching * 2, due + usual.peak + usual.batching / 2});
+}
+
+/// Nothing if the bucket was on time.
+std::optional<LateStretch> lateness_of(const TimedStep& step, const WrittenResults& bucket,
+                                       std::span<const LedgerEntry> faults) {
+  if (bucket.delay <= step.slack + step.commit_cycle) return std::nullopt;
+  const Time due = bucket.oldest_due();
+  const UsualDelay usual = step.allowance.for_results(bucket);
+  LateStretch late{due - usual.silence, deadline_of(step, due, usual, faults), bucket.last - step.commit_cycle};
+  if (bucket.first - step.commit_cycle <= late.began) return std::nullopt;
+  late.certain = !step.allowance.is_estimate() && late.length() > std::max(kRecoveryHold, usual.peak);
+  return late;
 }
 
 /// A step that a failure rolled back was on time until that failure.
@@ -79,6 +92,14 @@ TimedStep TimedStep::of_commits(std::vector<WrittenResults> buckets, Allowance a
   return {std::move(buckets), std::move(allowance), std::max(kWriteSlack, kRecoveryHold - cycle), cycle};
 }
 
+std::vector<Interval> overdue_waits(const TimedStep& step, std::span<const LedgerEntry> faults) {
+  std::vector<Interval> waits;
+  for (const WrittenResults& bucket : step.buckets)
+    if (const std::optional<LateStretch> late = lateness_of(step, bucket, faults))
+      waits.push_back({late->began, late->ended});
+  return waits;
+}
+
 std::vector<LateStretch> joined_stretches(std::vector<LateStretch> all) {
   std::ranges::stable_sort(all, {}, &LateStretch::began);
   std::vector<LateStretch> joined;
@@ -105,12 +126,9 @@ std::vector<LateStretch> late_stretches(const TimedStep& step, std::span<const L
   Time last_due;
   for (const WrittenResults& bucket : step.buckets) {
     last_due = std::max(last_due, bucket.newest_due());
-    if (bucket.delay <= step.slack + step.commit_cycle) continue;
-    const Time due = bucket.oldest_due();
-    const UsualDelay usual = step.allowance.for_results(bucket);
-    LateStretch late{due - usual.silence, deadline_of(step, due, usual, faults), bucket.last - step.commit_cycle};
-    if (bucket.first - step.commit_cycle <= late.began) continue;
-    late.certain = !step.allowance.is_estimate() && late.length() > std::max(kRecoveryHold, usual.peak);
+    std::optional<LateStretch> found = lateness_of(step, bucket, faults);
+    if (!found) continue;
+    LateStretch& late = *found;
     if (step.uncommitted_for > 0_s) begin_at_rollback(step.uncommitted_for, faults, outages, late);
     if (late.began > first_fault) move_to_failure(step.commit_cycle, outages, late);
     (late.ended <= first_fault ? before : after).push_back(std::move(late));

@@ -46,6 +46,9 @@ struct LateStretch {
 std::vector<LateStretch> late_stretches(const TimedStep& step, std::span<const LedgerEntry> faults,
                                         std::span<const Episode> outages);
 
+/// For each bucket of `step` that was late, the time from its deadline until it completed the step.
+std::vector<Interval> overdue_waits(const TimedStep& step, std::span<const LedgerEntry> faults);
+
 /// Ascending, and more than kRecoveryHold apart.
 std::vector<LateStretch> joined_stretches(std::vector<LateStretch> all);
 

@@ -5,6 +5,7 @@
 
 #include "faults/load_faults.h"
 #include "faults/recovery_outage.h"
+#include "faults/slowdown.h"
 
 namespace wavetank::faults {
 namespace {
@@ -33,7 +34,10 @@ std::vector<Episode> simulated_recoveries(std::span<const TimedStep> steps, std:
   if (known.gave_up_at && std::ranges::none_of(known.downtime, &Episode::censored))
     known.downtime.push_back(unfinished_recovery(faults, *known.gave_up_at));
   std::vector<Episode> episodes = output_recoveries(steps, faults, known.downtime);
-  for (Episode& episode : episodes) add_phases(known.by_progress, episode);
+  for (Episode& episode : episodes) {
+    add_phases(known.by_progress, episode);
+    episode.slowdown = measure_slowdown(episode, steps, faults);
+  }
   return episodes;
 }
 
@@ -51,6 +55,13 @@ void censor_if_fault_went_on(std::span<const LedgerEntry> ledger, std::span<cons
     if (ledger[i].start > after_input || (recovery.disturbance && (still_degraded || large_batch)))
       recovery.censored = recovery.outlasted_input = true;
   }
+}
+
+void censor_if_healed(std::span<const LedgerEntry> ledger, Time healed, Episode& recovery) {
+  if ((recovery.censored && !recovery.understated) || recovery.began >= healed || recovery.ended < healed) return;
+  for (const LedgerEntry& fault : ledger)
+    if (fault.ended && fault.end == healed && std::ranges::count(recovery.faults, fault.id) != 0)
+      recovery.censored = recovery.outlasted_input = true;
 }
 
 std::optional<Duration> lasting_slowdown(std::span<const WrittenResults> buckets,

@@ -19,7 +19,7 @@ struct KnownOutages {
   std::optional<Time> gave_up_at = {};   ///< the end of a run that did not converge
 };
 
-/// As output_recoveries(), with phases.
+/// As output_recoveries(), with phases, and with slowdowns that are still to be confirmed.
 std::vector<Episode> simulated_recoveries(std::span<const TimedStep> steps, std::span<const LedgerEntry> faults,
                                           KnownOutages known);
 
@@ -34,6 +34,9 @@ struct EndedInput {
 /// entry for each of `ledger`.
 void censor_if_fault_went_on(std::span<const LedgerEntry> ledger, std::span<const Harm> harms, EndedInput input,
                              Episode& recovery);
+
+/// Censors `recovery` if it waited for a fault without a length, which was `healed` only because the input had ended.
+void censor_if_healed(std::span<const LedgerEntry> ledger, Time healed, Episode& recovery);
 
 /// By how much the median delay exceeds that of the fault-free run, in the later half of the time after the last of
 /// `faults` and `recoveries`. Nothing if that is less than 5 % or 200 ms, or if too few results follow.

@@ -356,12 +356,14 @@ Comparison compare_with_trials(const SuiteResult& before, const SuiteResult& now
   const Redefined redefined = has_legacy_episodes(before) != has_legacy_episodes(now) ? Redefined::kAllFigures
                               : !have_comparable_recoveries(before, now)              ? Redefined::kRecovery
                                                                                       : Redefined::kNothing;
+  const std::optional<SuiteResult> converted = with_slowdown_rule_of(before, now);
   Comparison comparison =
       redefined == Redefined::kNothing
-          ? compare_suites(before, now, floor, redefined)
+          ? compare_suites(before, converted ? *converted : now, floor, redefined)
           : compare_suites(with_legacy_episodes(before), with_legacy_episodes(now), floor, redefined);
   compare_settings(before, now, try_failure, comparison);
-  keep_baseline_figures(before, now, redefined, comparison);
+  keep_baseline_figures(before, now, converted && redefined == Redefined::kNothing ? Redefined::kRecovery : redefined,
+                        comparison);
   for (const ScenarioComparison& scenario : comparison.scenarios) comparison.regressed += !scenario.regressions.empty();
   return comparison;
 }

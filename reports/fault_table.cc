@@ -8,6 +8,7 @@
 #include <set>
 
 #include "reports/answer.h"
+#include "reports/slowdown_text.h"
 
 namespace wavetank::reports {
 namespace {
@@ -38,6 +39,7 @@ struct FaultTimes {
   bool projected = false;
   bool restarted = false;  ///< in any of its recoveries
   bool only_late = false;  ///< one of them took no restart, in a system that has restarts
+  Duration slowed = {};    ///< the longest of its slowdowns that count by their delay
 };
 
 bool is_recovery_from(const faults::Episode& episode, const std::string& id) {
@@ -57,6 +59,8 @@ void add_recoveries(const scenarios::RunResult& run, const std::string& id, Faul
     censored |= episode.censored;
     times.restarted |= !episode.disturbance;
     times.only_late |= episode.disturbance && run.counts.of_checkpoints;
+    if (episode.slowdown && episode.slowdown->counts_delay)
+      times.slowed = std::max(times.slowed, episode.slowdown->length);
     times.projected |= episode.outlasted_input && !episode.censored;
     for (const std::string& other : episode.faults)
       if (written_fault_id(other) != id) times.shared_with.insert(written_fault_id(other));
@@ -103,7 +107,7 @@ class TableTimes {
   std::string text(Duration time) const {
     if (time >= kShownInMinutes || (!minutes_ && time >= 1_s)) return for_people(time);
     if (time == 0_s) return "0 s";
-    if (!minutes_) return fmt::format("{:.2f} s", static_cast<double>(time.ns) / 1e9);
+    if (!minutes_ || time < 1_s) return fmt::format("{:.2f} s", static_cast<double>(time.ns) / 1e9);
     const int64_t seconds = (time + 500_ms) / 1_s;
     return fmt::format("{} min {} s", seconds / 60, seconds % 60);
   }
@@ -137,6 +141,7 @@ std::string fault_remark(const FaultTimes& times) {
   if (!times.shared_with.empty())
     return "shared with " + in_prose({times.shared_with.begin(), times.shared_with.end()}, 4);
   if (times.projected) return "projected";
+  if (times.slowed > 0_s) return slowed_for(times.slowed);
   return times.only_late && !times.restarted ? "no restart" : "";
 }
 

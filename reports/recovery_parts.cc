@@ -76,6 +76,7 @@ PartLengths lengths_of(const faults::Episode& episode, const faults::LedgerEntry
 
 /// A machine that is gone for good is not what the job has waited for.
 std::string name_of_wait(const faults::LedgerEntry& fault, const faults::Episode& episode) {
+  if (episode.slowdown && episode.slowdown->counts_delay) return fmt::format("greatest delay under fault {}", fault.id);
   const bool gone = fault.end == Time::never() && (fault.kind == "power_off" || fault.kind == "kill");
   return gone && !episode.censored ? fmt::format("failover after fault {}", fault.id)
                                    : fmt::format("fault {} active", fault.id);

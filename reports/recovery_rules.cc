@@ -2,6 +2,9 @@
 #include "reports/recovery_rules.h"
 
 #include <algorithm>
+#include <map>
+
+#include "faults/slowdown.h"
 
 namespace wavetank::reports {
 namespace {
@@ -9,7 +12,7 @@ namespace {
 uint32_t newest_recovery_rule(const scenarios::SuiteResult& suite) {
   uint32_t rule = 0;
   for (const scenarios::RunResult& run : suite.runs) rule = std::max(rule, run.recovery_rule);
-  return rule;
+  return std::min(rule, scenarios::kRecoveryRule);  // with_slowdown_rule_of() converts between the later ones
 }
 
 bool differs_under_rule_2(const scenarios::RunResult& run, const scenarios::SuiteResult& other) {
@@ -32,6 +35,24 @@ bool have_comparable_recoveries(const scenarios::SuiteResult& before, const scen
   if (std::min(rule_before, rule) != 1 || std::max(rule_before, rule) != 2) return false;
   return std::ranges::none_of(before.runs,
                               [&](const scenarios::RunResult& run) { return differs_under_rule_2(run, now); });
+}
+
+std::optional<scenarios::SuiteResult> with_slowdown_rule_of(const scenarios::SuiteResult& before,
+                                                            const scenarios::SuiteResult& now) {
+  std::map<std::string_view, bool> by_delay;
+  for (const scenarios::RunResult& run : before.runs)
+    by_delay[run.scenario] |= run.recovery_rule == scenarios::kSlowdownRule;
+  std::optional<scenarios::SuiteResult> converted;
+  for (size_t i = 0; i < now.runs.size(); ++i) {
+    const auto rule = by_delay.find(now.runs[i].scenario);
+    const auto differs = [&](const faults::Episode& episode) {
+      return episode.slowdown && episode.slowdown->counts_delay != rule->second;
+    };
+    if (rule == by_delay.end() || std::ranges::none_of(now.runs[i].episodes, differs)) continue;
+    if (!converted) converted = now;
+    faults::count_slowdowns(rule->second, converted->runs[i].episodes);
+  }
+  return converted;
 }
 
 }  // namespace wavetank::reports

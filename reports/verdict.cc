@@ -8,6 +8,7 @@
 #include "reports/drops.h"
 #include "reports/gate.h"
 #include "reports/objective.h"
+#include "reports/slowdown_text.h"
 #include "reports/words.h"
 
 namespace wavetank::reports {
@@ -61,6 +62,7 @@ SuiteVerdict verdict_of(const Contents& contents) {
   if (verdict.exit_code != codes::kHeld) return verdict;
   if (contents.comparison != nullptr && is_inconclusive(*contents.comparison)) return verdict_for(codes::kInconclusive);
   verdict.scope = scope_of_searches(contents.suite);
+  if (verdict.scope.empty()) verdict.scope = slowdown_remark(contents.suite);
   verdict.but = known_failures_remark(contents.suite);
   if (!verdict.but.empty()) return verdict;
   if (const scenarios::RunResult* dropped = most_dropped(contents.suite)) {
@@ -69,9 +71,10 @@ SuiteVerdict verdict_of(const Contents& contents) {
   }
   // `verify` judges records; its times are those of a pipeline whose normal pauses it does not know.
   if (contents.verification != nullptr) return verdict;
-  if (const std::string stall = stall_remark(worst_first(contents.suite)); !stall.empty()) {
+  for (const std::string& remark : {stall_remark(worst_first(contents.suite)), late_output_remark(contents.suite)}) {
+    if (remark.empty()) continue;
     verdict.tone = "doubt";
-    verdict.but += (verdict.but.empty() ? "but " : "; ") + stall;
+    verdict.but += (verdict.but.empty() ? "but " : "; ") + remark;
   }
   return verdict;
 }

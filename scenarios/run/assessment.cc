@@ -13,6 +13,7 @@
 #include "faults/recovery_outage.h"
 #include "faults/shutdown_signals.h"
 #include "faults/simulated_recovery.h"
+#include "faults/slowdown.h"
 #include "scenarios/run/accounting_check.h"
 #include "scenarios/run/caveats.h"
 #include "scenarios/run/explanation.h"
@@ -147,7 +148,7 @@ class Assessment {
                       .reread_records = rolled_back(progress_),
                       .machines = machines_in(simulation_.roster())};
     result_.ledger = effective_ledger(simulation_);
-    result_.recovery_rule = kRecoveryRule;
+    result_.recovery_rule = scenario_.expect.slowdown == "delay" ? kSlowdownRule : kRecoveryRule;
     result_.legacy_episodes.emplace();
     if (fault_free_.exists) measure_recovery();
     result_.progress = sample_milestones(history_, progress_,
@@ -155,7 +156,7 @@ class Assessment {
     result_.chronicle.lanes = node_lanes(history_, simulation_.cluster().nodes(), result_.episodes, end_);
   }
 
-  void judge() {
+  void judge(const RunOptions& options) {
     Instance& instance = simulation_.instance();
     const std::vector<Disruption> disruptions =
         faults::disruptions_in(history_, result_.ledger, simulation_.injector()->harms());
@@ -178,7 +179,7 @@ class Assessment {
     instance.describe(result_.details);
     if (scale != nullptr) scale->convert_to_real(result_);
     result_.peak_lag = peak_lag_of(result_);
-    classify_caveats(scenario_, simulation_.driver().convergence(), result_);
+    classify_caveats(scenario_, simulation_.driver().convergence(), result_, options.excuse_failures);
     result_.accounting = std::exchange(result_.details.accounting, {});
     if (std::optional<Finding> finding = check_accounting(result_.accounting, scenario_.expect.accounting))
       add_standard(std::move(*finding));
@@ -222,7 +223,11 @@ class Assessment {
       for (faults::Episode& episode : measured.reported.episodes)
         faults::censor_if_fault_went_on(result_.ledger, simulation_.injector()->harms(), input, episode);
     }
+    for (faults::Episode& episode : measured.reported.episodes)
+      faults::censor_if_healed(result_.ledger, simulation_.driver().convergence().healed, episode);
     faults::cross_check_recoveries(measured.reported.held, result_.ledger, measured.reported.episodes);
+    faults::confirm_slowdowns(history_, result_.ledger, options.input_ended, measured.reported.episodes);
+    if (result_.recovery_rule == kSlowdownRule) faults::count_slowdowns(true, measured.reported.episodes);
     result_.legacy_episodes = std::move(measured.legacy);
     result_.episodes = std::move(measured.reported.episodes);
     result_.stays_slower_by = measured.reported.stays_slower_by;
@@ -332,7 +337,7 @@ AssessedRun assess(Simulation& simulation, const FaultFreeRun& fault_free, const
   const FaultFreeRun shorter = early ? cut_at(fault_free, Time{} + simulation.duration()) : FaultFreeRun();
   Assessment assessment(simulation, early ? shorter : fault_free, result);
   assessment.measure();
-  assessment.judge();
+  assessment.judge(options);
   result.phase = measure_phase(simulation, result);
   advise(scenario, options.all_remedies, result);
   faults::date_effects_from_signals(result.episodes, result.ledger);

@@ -38,10 +38,10 @@ std::array<TimedPhase, 8> timed_phases(const faults::Episode& episode, const Rec
       {"wait for slots", phases.wait_for_slots, remedies.wait_for_slots},
       {"restore", phases.restore, remedies.restore},
       {"replay", phases.replay, remedies.replay},
-      episode.disturbance ? TimedPhase{"wait and catch up", catch_up,
-                                       "shorten the fault, or limit `expect.latency` instead if later results are "
-                                       "acceptable while it lasts"}
-                          : TimedPhase{"catch up", catch_up, "give the job more spare capacity"},
+      episode.disturbance
+          ? TimedPhase{"wait and catch up", catch_up,
+                       "limit `expect.latency` instead if later results are acceptable while the fault lasts"}
+          : TimedPhase{"catch up", catch_up, "give the job more spare capacity"},
       {"no commit", episode.without_commit, remedies.no_commit},
   }};
 }

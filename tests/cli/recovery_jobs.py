@@ -12,6 +12,7 @@ SESSION = {"session_timeout": "7s"}  # no multiple of the heartbeat interval, so
 BROKERS = {"kafka": {"transaction_sweep_interval": "6s"}}
 KINDS = [kind for kind in product_kinds() if kind not in REAL_ONLY]
 LONG_FAULT = 20  # seconds
+SLOW_FAULT = 36  # seconds; long enough for a delay to level off
 
 Scenario = dict[str, Any]
 
@@ -25,6 +26,9 @@ class Job:
     warm: bool
     seconds: int  # for which the fault lasts
     long_fault: Scenario  # the same fault, lasting for LONG_FAULT
+    slow_fault: Scenario | None = None  # lasting for SLOW_FAULT
+    slower_fault: Scenario | None = None  # lasting three times as long
+    version: int = 1
 
     def seconds_without_workers(self) -> float:
         """For how long the fault keeps every worker from working; 0 if some worker may go on."""
@@ -118,7 +122,7 @@ def systems_for(kind: str) -> tuple[str, ...]:
     return SYSTEMS_OF.get(kind, tuple(each for each in SYSTEMS if each != "celery" or kind not in INPUT_FAULTS))
 
 
-def generate(number: int) -> Job:
+def generate(number: int, version: int = 1) -> Job:
     """Consecutive numbers go through the kinds of fault, and each round gives a kind to the next system."""
     round_number, place = divmod(number, len(KINDS))
     kind = KINDS[place]
@@ -129,7 +133,9 @@ def generate(number: int) -> Job:
         job.scenario["cluster"]["workers"]["concurrency"] = 12
         job.scenario["celery"]["task"]["duration"] = draw.choice(("lognormal(p50: 300ms, p99: 15s)", "uniform(0s, 4s)"))
     job.seconds = draw.choice((2, 3, 7))
-    job.fault, job.long_fault = (
-        faults_by_kind(random.Random(f"fault {number}"), seconds)[kind] for seconds in (job.seconds, LONG_FAULT)
+    job.fault, job.long_fault, job.slow_fault, job.slower_fault = (
+        faults_by_kind(random.Random(f"fault {number}"), seconds)[kind]
+        for seconds in (job.seconds, LONG_FAULT, SLOW_FAULT, 3 * SLOW_FAULT)
     )
+    job.version = version
     return job

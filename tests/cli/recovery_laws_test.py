@@ -1,6 +1,6 @@
 """The laws of recovery time on generated jobs. tests/faults/recovery_laws.cc checks them on series.
 
-WAVETANK_LAW_JOBS=0..199 checks those jobs in place of the sample.
+WAVETANK_LAW_JOBS=0..199 checks those jobs in place of the sample, and WAVETANK_LAW_VERSION=2 gives them that version.
 """
 
 import json
@@ -15,7 +15,7 @@ from typing import Any
 sys.dont_write_bytecode = True
 from model_runs import ModelRun  # noqa: E402
 from recovery_faults import INPUT_FAULTS, REAL_ONLY, faults_by_kind, product_kinds  # noqa: E402
-from recovery_jobs import LONG_FAULT, PERIOD, Job, Scenario, crash_or_pause, generate  # noqa: E402
+from recovery_jobs import LONG_FAULT, PERIOD, SLOW_FAULT, Job, Scenario, crash_or_pause, generate  # noqa: E402
 
 SECOND = 10**9
 SLACK = 2  # seconds by which a commit may always be late
@@ -34,7 +34,8 @@ def simulate(job: Job, duration: float, *faults: tuple[float, Scenario], seed: i
         "faults": [fault | {"at": milliseconds(at)} for at, fault in faults],
         "expect": {"recovery_time": {"max": "10min"}, "converge_within": "10min"},
     }
-    run = ModelRun("".join(f"{key}: {json.dumps(value)}\n" for key, value in scenario.items()), f"--seed={seed}")
+    text = "".join(f"{key}: {json.dumps(value)}\n" for key, value in scenario.items())
+    run = ModelRun(text, f"--seed={seed}", f"version={job.version}", "--no-remedies")
     assert run.result and run.result["findings"], run.printed
     assert not any(each["understated"] for each in run.result["episodes"]), (scenario, seed, run.result["episodes"])
     return run.result
@@ -42,6 +43,14 @@ def simulate(job: Job, duration: float, *faults: tuple[float, Scenario], seed: i
 
 def recovery(result: Result) -> float:
     return max((each["total_ns"] for each in result["episodes"]), default=0) / SECOND
+
+
+def first_effect_ns(episode: Result) -> int:
+    return episode["ended_ns"] - episode["slowdown"]["by_duration_ns"] if episode["slowdown"] else episode["began_ns"]
+
+
+def is_slowdown(result: Result) -> bool:
+    return bool(result["episodes"]) and all(each["slowdown"] for each in result["episodes"])
 
 
 def unfinished(result: Result) -> bool:
@@ -125,7 +134,7 @@ class Laws:
 
     def a_recovery_covers_the_lateness_from_the_first_effect(self) -> object:
         episodes = self.long["episodes"]
-        if episodes and episodes[0]["began_ns"] != self.long["ledger"][0]["first_effect_ns"]:
+        if episodes and first_effect_ns(episodes[0]) != self.long["ledger"][0]["first_effect_ns"]:
             return episodes
         if not self.long["consumer"]:
             return None
@@ -156,6 +165,16 @@ class Laws:
         whole["episodes"] = [each for each in whole["episodes"] if each["began_ns"] < end * SECOND]
         return (cut["episodes"], whole["episodes"]) if self.is_shorter(cut, whole) else None
 
+    def a_slowdown_does_not_grow_with_its_fault(self) -> object:
+        if self.job.version == 1 or self.job.slow_fault == self.job.fault:
+            return None
+        slow = simulate(self.job, self.job.at + SLOW_FAULT + 30, (self.job.at, self.job.slow_fault))
+        if not is_slowdown(slow):
+            return None
+        slower = simulate(self.job, self.job.at + 3 * SLOW_FAULT + 30, (self.job.at, self.job.slower_fault))
+        grown = recovery(slower) > recovery(slow) + self.job.cycle + SLACK
+        return (slow["episodes"], slower["episodes"]) if grown else None
+
     def a_harmless_fault_meets_the_limit(self) -> object:
         return self.harmless["findings"] if self.harmless["episodes"] or not meets_the_limit(self.harmless) else None
 
@@ -171,6 +190,7 @@ LAWS = (
     Laws.the_end_of_the_input_hides_nothing,
     Laws.downtime_always_counts,
     Laws.a_fault_that_outlasts_the_input_hides_nothing,
+    Laws.a_slowdown_does_not_grow_with_its_fault,
     Laws.a_harmless_fault_meets_the_limit,
 )
 
@@ -183,12 +203,14 @@ def laws_of(job: Job) -> tuple[Callable[[Laws], object], ...]:
 
 class GeneratedJobs(unittest.TestCase):
     def test_every_job_keeps_the_laws(self) -> None:
+        jobs = [generate(number, 1 + place % 2) for place, number in enumerate(SAMPLE)]
         numbers = SAMPLE
         if chosen := os.environ.get("WAVETANK_LAW_JOBS"):
             first, last = map(int, chosen.split(".."))
             numbers = range(first, last + 1)
-        for number in numbers:
-            laws = Laws(generate(number))
+            jobs = [generate(number, int(os.environ.get("WAVETANK_LAW_VERSION", 1))) for number in numbers]
+        for number, job in zip(numbers, jobs, strict=True):
+            laws = Laws(job)
             for law in laws_of(laws.job):
                 with self.subTest(law.__name__, job=number):
                     self.assertIsNone(law(laws), laws.job)
