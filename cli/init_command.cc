@@ -12,7 +12,6 @@
 #include "io/output_file.h"
 #include "scenarios/text/name.h"
 #include "scenarios/text/reader.h"
-#include "scenarios/text/scale_extension.h"
 #include "scenarios/text/system_alias.h"
 #include "scenarios/text/yaml_text.h"
 
@@ -62,14 +61,12 @@ std::string starter_text(const std::string& path, const std::string& system) {
   std::string text = fmt::format(
       "# A Wavetank scenario: {}, the faults to inject and the expected outcome.\n"
       "# `{} explain KEY` describes any key.\n"
-      "version: 1\n"
+      "version: 2\n"
       "name: {}\n",
       kind.name == scenarios::kDefaultSystem ? "a cluster, a job, its input" : "a system", program_command(),
       escape::yaml(stem.empty() ? "scenario" : stem));
   const std::string_view name = system.empty() ? kind.name : std::string_view(system);
   if (name != scenarios::kDefaultSystem) text += fmt::format("system: {}\n", escape::yaml(name));
-  if (scenarios::scale_extension_of(scenarios::Scenario(kind)) != nullptr)
-    text += "scale: auto    # write your real numbers: the run starts warm, and is scaled down if it is large\n";
   return text + (kind.example.empty() ? default_example(kind) : std::string(kind.example));
 }
 

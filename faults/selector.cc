@@ -11,6 +11,7 @@
 #include "env/check.h"
 #include "env/escape.h"
 #include "env/limits.h"
+#include "env/text.h"
 #include "env/trimmed.h"
 #include "faults/possible_nodes.h"
 
@@ -132,7 +133,7 @@ bool names_role(std::string_view text, const std::string& role) {
 }
 
 /// The nodes of a name, role, glob or group; a name of one node wins over a role.
-std::vector<NodeId> named(const Roster& roster, std::string_view text) {
+std::vector<NodeId> named_exactly(const Roster& roster, std::string_view text) {
   std::vector<NodeId> nodes;
   for (NodeId node = 0; node < roster.nodes.size(); ++node)
     if (roster.nodes[node].name == text) return {node};
@@ -143,6 +144,18 @@ std::vector<NodeId> named(const Roster& roster, std::string_view text) {
   }
   const auto group = roster.groups.find(text);
   return nodes.empty() && group != roster.groups.end() ? group->second : nodes;
+}
+
+/// The same, but a name that matches nothing may begin with a real system's word for a role, as in `taskmanager-2`.
+std::vector<NodeId> named(const Roster& roster, std::string_view text) {
+  static constexpr std::pair<std::string_view, std::string_view> kRoleWords[] = {
+      {"jobmanager", "coordinator"}, {"driver", "coordinator"}, {"nimbus", "coordinator"}, {"taskmanager", "worker"},
+      {"executor", "worker"},        {"supervisor", "worker"},  {"storage", "store"}};
+  std::vector<NodeId> nodes = named_exactly(roster, text);
+  for (const auto& [word, role] : kRoleWords)
+    if (nodes.empty() && lower_case(text).starts_with(word))
+      nodes = named_exactly(roster, fmt::format("{}{}", role, text.substr(word.size())));
+  return nodes;
 }
 
 std::vector<NodeId> nodes_in_zone(const Roster& roster, const std::string& name) {

@@ -7,6 +7,7 @@
 
 #include "env/escape.h"
 #include "scenarios/text/fields.h"
+#include "systems/advice/production_defaults.h"
 #include "systems/built_in.h"
 
 namespace wavetank::imports {
@@ -58,6 +59,10 @@ void Choices::choose(const std::string& key, const std::string& value, Basis bas
   erase_choice(chosen_, key);
   if (!given(key) && std::ranges::count(questions_, key, &Choice::key) == 0)
     chosen_.push_back({key, value, basis, from});
+}
+
+void Choices::guess_usual(const std::string& key, const std::string& why) {
+  guess(key, systems::production_value(key), why);
 }
 
 void Choices::guess(const std::string& key, const std::string& value, const std::string& why) {

@@ -14,6 +14,7 @@
 #include "scenarios/text/name.h"
 #include "scenarios/text/override.h"
 #include "scenarios/text/tree_writer.h"
+#include "scenarios/text/versions.h"
 #include "systems/built_in.h"
 
 namespace wavetank::imports {
@@ -213,7 +214,7 @@ Result<FileImport> import_files(const Importer& importer, const FileImportReques
   if (name.empty()) name = scenarios::as_scenario_name(fs::path(request.output).stem().string());
   if (name.empty()) name = "imported";
   ScenarioTree tree;
-  tree.set("version=1");
+  tree.set(fmt::format("version={}", scenarios::kNewestVersion));
   tree.set("name=" + name);
   if (importer.system != scenarios::kDefaultSystem) tree.set(fmt::format("system={}", importer.system));
   for (const std::string& setting : job.structure()) tree.set(setting);

@@ -11,11 +11,11 @@
 #include "env/escape.h"
 #include "import/flink/flink_text.h"
 #include "import/rounding.h"
+#include "systems/advice/production_defaults.h"
 
 namespace wavetank::imports {
 namespace {
 
-constexpr double kGuessedEntryBytes = 500;
 /// Only for the length of a run: the bytes per second at which a worker is expected to restore state.
 constexpr double kRestoreSpeed = 80e6;
 
@@ -200,7 +200,8 @@ double JobDraft::state_bytes() const {
 
 void JobDraft::choose_keys(double highest_rate) {
   const bool joins = join_span_ > 0_s;
-  const double keys = joins ? highest_rate * in_seconds(join_span_) : state_bytes() / kGuessedEntryBytes;
+  const double keys =
+      joins ? highest_rate * in_seconds(join_span_) : static_cast<double>(systems::production_keys(state_bytes()));
   choices_.guess("workload.keys.count", format_option(static_cast<uint64_t>(std::clamp(rounded(keys), 1e3, 4e9))),
                  joins ? "a row of the join finds about one match" : "one for each 500 B of state");
 }
@@ -214,15 +215,15 @@ void JobDraft::complete(uint32_t partitions) {
   const double highest_rate = choose_rates();
   if (!keyed_.empty() && state_bytes() == 0)
     choices_.ask("job.state", "10GB", "the size of all state, without replicas");
-  choices_.guess("job.busy", "40%", "it decides how fast the job catches up");
+  choices_.guess_usual("job.busy", "it decides how fast the job catches up");
   if (!keyed_.empty()) choose_keys(highest_rate);
   for (const std::string& source : sources_)
     choices_.guess("job.sources." + source + ".partitions", std::to_string(partitions),
                    "add its `kafka-topics --describe`");
   for (const std::string& sink : sinks_) set("job.sinks." + sink + ".partitions", std::to_string(partitions));
-  choices_.guess("workload.record_size", "500B", "not in the files");
-  choices_.guess("cluster.workers.cores", "4", "add the Kubernetes manifest");
-  choices_.guess("cluster.network.bandwidth", "10Gbit/s", "not in the files");
+  choices_.guess_usual("workload.record_size", "not in the files");
+  choices_.guess_usual("cluster.workers.cores", "add the Kubernetes manifest");
+  choices_.guess_usual("cluster.network.bandwidth", "not in the files");
   guess_replication(total_rate() * static_cast<double>(choices_.value_of("workload.record_size", ByteSize{}).bytes),
                     choices_);
 }

@@ -73,13 +73,13 @@ void warn_of_version(const std::string& version) {
   fmt::print(stderr, "wavetank: Flink {} is not a known version; it is treated as Flink 2.0\n", version);
 }
 
-/// The next two commands, with what the real job has measured.
+/// The next commands, with what the real job has measured.
 std::string next_steps(const std::string& file, const std::vector<imports::Comparison>& rows) {
   std::string measured;
   for (const imports::Comparison& row : rows)
     if (!row.measured.empty()) measured += (measured.empty() ? "" : ",") + row.measured;
-  return fmt::format("\nNext:\n  wavetank run {0}\n  wavetank tune {0}{1}\n", escape::shell(file),
-                     measured.empty() ? "" : " --measured " + measured);
+  return fmt::format("\nNext:\n  wavetank run {0} --usual-failures\n  wavetank run {0}\n  wavetank tune {0}{1}\n",
+                     escape::shell(file), measured.empty() ? "" : " --measured " + measured);
 }
 
 void describe_rest_options(CLI::App& command, ImportRequest& own, Request& request) {
@@ -211,7 +211,7 @@ int import_from_files(const Request& request, const ImportRequest& own, const im
   say(render_import(done->summary, {.color = colors(request)}), columns(request));
   if (const int code = tested != nullptr && own.trial ? report_recovery(request, own.output) : kHeld; code != kHeld)
     return code;
-  std::string next = "\nNext:\n  wavetank run {}\n";
+  std::string next = "\nNext:\n  wavetank run {} --usual-failures\n  wavetank run {}\n";
   for (const std::string& step : done->next_steps) next += "  wavetank " + step + "\n";
   say(replaced(next, "{}", escape::shell(own.output)));
   return kHeld;

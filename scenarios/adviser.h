@@ -10,6 +10,8 @@
 
 namespace wavetank::scenarios {
 
+struct Node;
+
 /// How the real system is operated.
 struct OperatingFacts {
   /// Selects the nodes that stop together for a new version of the job. Empty: a deploy restarts the workers in turn.
@@ -44,6 +46,12 @@ class Adviser {
   virtual std::vector<std::string> same_work(const Scenario& baseline, const Scenario& now) const = 0;
   /// False only if `run` is known not to depend on that item of Scenario::unresolved.
   virtual bool may_depend_on(const Scenario& scenario, const RunResult& run, const std::string& unresolved) const = 0;
+
+  /// The defaults of version 2 for the keys that the document `root` leaves out, as overrides. Of `scenario`, only the
+  /// system counts.
+  virtual std::vector<std::string> production_defaults(const Scenario& scenario, const Node& root) const = 0;
+  /// The override that keeps the value which `scenario` has for the key of such a default.
+  virtual std::string own_value(const Scenario& scenario, std::string_view key) const = 0;
 
   /// The keys of `kind` that stand for the user's load or machines, as Field::path writes them.
   virtual std::vector<std::string_view> assumed_keys(const SystemKind& kind) const = 0;

@@ -35,6 +35,10 @@ void read_flink_deployment(const Resource& deployment, Pods& pods) {
   Properties fields = fields_of_spec(deployment, "flinkConfiguration", pods);
   for (const auto& [path, name] : kFields)
     if (const std::optional<Property> field = fields.take({path})) pods.fields.set(name, *field);
+  // The TaskManagers' own template overrides the common one.
+  for (const char* path : {"spec.podTemplate.spec", "spec.taskManager.podTemplate.spec"})
+    for (const scenarios::Node& container : field_at(deployment.at(path), "containers").items)
+      if (field_at(container, "name").text == "flink-main-container") pods.add_mounts(deployment.at(path), container);
   // Amazon EMR's operator has fields of its own for high availability.
   if (const std::optional<Property> enabled = fields.find({"jobManager.highAvailabilityEnabled"});
       enabled && is_among(lower_case(enabled->value), "true false")) {

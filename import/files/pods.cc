@@ -76,6 +76,11 @@ void Pods::set_command(const Command& arguments) {
       if (word.starts_with('$')) expanded.insert(letters_of(word));
 }
 
+void Pods::add_mounts(const scenarios::Node& spec, const scenarios::Node& container) {
+  for (auto& [path, mount] : pod_mounts(spec, container, /*is_replaced=*/true))
+    if (path != "/") mounts.insert_or_assign(path, std::move(mount));
+}
+
 bool Pods::runs(std::string_view program) const {
   return !program.empty() && std::ranges::any_of(commands, [&](const Command& command) {
     return position_of_program(command, program) < command.size();

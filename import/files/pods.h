@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "import/files/mounts.h"
 #include "import/files/resource.h"
 #include "import/files/shell.h"
 
@@ -29,7 +30,10 @@ struct Pods {
   std::vector<Property> options;   ///< of the system, in an operator's resource
   std::vector<TextFile> embedded;  ///< the mounted files of ConfigMaps, and FLINK_PROPERTIES
   Choices findings;
+  Mounts mounts;  ///< of volumes only
 
+  /// Adds those of `container`, whose volumes the `spec` of a pod declares.
+  void add_mounts(const scenarios::Node& spec, const scenarios::Node& container);
   /// Sets `commands` and `expanded` for a container's entry point and arguments.
   void set_command(const Command& arguments);
   bool runs(std::string_view program) const;

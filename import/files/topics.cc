@@ -11,6 +11,7 @@
 #include "env/escape.h"
 #include "env/text.h"
 #include "import/remaining.h"
+#include "systems/advice/production_defaults.h"
 
 namespace wavetank::imports {
 namespace {
@@ -144,17 +145,12 @@ void choose_unnamed_input(const KafkaTopics& topics, const std::string& vertex, 
 }
 
 void guess_replication(double bytes_per_second, Choices& choices) {
-  // A broker also stores output, and must leave room for a job that catches up.
-  constexpr double kInputOfABroker = 75e6;
-  constexpr double kMostGuessedBrokers = 30;
   const std::string source = "add `kafka-topics --describe`";
-  const uint32_t usual = std::min(3u, choices.value_of("cluster.brokers", 3u));
+  const uint32_t usual = systems::production_replicas(choices.value_of("cluster.brokers", UINT32_MAX));
   choices.guess("cluster.replicas", std::to_string(usual),
                 (usual == 3 ? "the usual factor; " : "one on each broker; ") + source);
   const uint32_t replicas = choices.value_of("cluster.replicas", 1u);
-  const auto needed = static_cast<uint32_t>(
-      std::clamp(std::ceil(bytes_per_second * replicas / kInputOfABroker), 3.0, kMostGuessedBrokers));
-  choices.guess("cluster.brokers", std::to_string(std::max(needed, replicas)), source);
+  choices.guess("cluster.brokers", std::to_string(systems::production_brokers(bytes_per_second, replicas)), source);
   if (replicas > 1) choices.choose("cluster.replication", "kafka", Basis::kDerived, "the topics are Kafka's");
   if (replicas == 1 && !choices.given("cluster.replicas"))
     choices.remark(

@@ -201,7 +201,7 @@ void choose_configured_checkpoints(const FlinkJob& job, FlinkChoices& choices) {
 void guess_object_store(Choices& choices) {
   if (!choices.has("cluster.store_disk.read") && !choices.has("cluster.store_disk.write") &&
       !choices.has("cluster.stores"))
-    choices.guess("cluster.object_store.per_client", "150MB/s", "checkpoint storage such as S3, for each TaskManager");
+    choices.guess_usual("cluster.object_store.per_client", "checkpoint storage such as S3, for each TaskManager");
 }
 
 void choose_checkpoints(const FlinkJob& job, double tasks_as_one, FlinkChoices& choices) {

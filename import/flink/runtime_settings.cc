@@ -78,8 +78,8 @@ void choose_failover(const FlinkJob& job, FlinkChoices& choices) {
     return choices.not_simulated("the custom high-availability service");
   }
   if (!job.configuration.known()) return;
-  choices.not_simulated(service == "none" ? "the loss of the job when its JobManager fails (high availability is off)"
-                                          : "standby JobManagers (set cluster.coordinators)");
+  if (service != "none") return choices.not_simulated("standby JobManagers (set cluster.coordinators)");
+  choices.remark("Warning: high availability is off, so the job is lost with its JobManager.");
 }
 
 }  // namespace

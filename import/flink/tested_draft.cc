@@ -113,7 +113,7 @@ class TestedDraft {
         graph.utilisation > 0 && !choices_.given("job.busy") && !choices_.given("engine.costs.per_record");
     if (has_cost) choose_cost(graph.cost, graph.utilisation);
     if (!choices_.given("job.busy") && !has_cost)
-      choices_.guess("job.busy", "40%", "it decides how fast the job catches up; --measure-cost measures it");
+      choices_.guess_usual("job.busy", "it decides how fast the job catches up; --measure-cost measures it");
     draft.complete(default_parallelism_);
     const Duration interval = choices_.value_of("engine.checkpoint.interval", 1_min);
     draft.add_crash("at: 0s, phase: any, kill: any 1 of owner-of(*)",

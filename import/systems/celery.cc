@@ -137,7 +137,7 @@ Result<void> draft_celery_job(RealInputs& inputs, Choices& choices, JobDraft& jo
   choices.guess("celery.task.max_retries", "3",
                 "Celery's default; 0 if the task neither has autoretry_for nor calls retry()");
   choices.guess("cluster.workers.count", "3", "add the Kubernetes manifest");
-  choices.guess("cluster.workers.concurrency", "4", "Celery's default is the number of the machine's cores");
+  choices.guess_usual("cluster.workers.concurrency", "Celery's default is the number of the machine's cores");
   choices.drop("faults.*.stop.grace");
   choices.guess(kDeployGrace, "30s", "add the Kubernetes manifest");
   choices.not_simulated("differences between tasks, the arguments of retry(), and separate queues");

@@ -5,6 +5,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <cstring>
 
 #include "env/text.h"
 #include "import/flink/choice.h"
@@ -151,6 +152,21 @@ void rule_out_flink_differences(const RealInputs& inputs, Choices& choices) {
                    fmt::to_string(fmt::join(reasons, "; ")));
 }
 
+std::optional<Property> checkpoint_folder(const Properties& options) {
+  return options.find({"execution.checkpointing.dir", "state.checkpoints.dir", "state.backend.fs.checkpointdir"});
+}
+
+void check_checkpoint_volume(const RealInputs& inputs, Choices& choices) {
+  const std::optional<Property> folder = checkpoint_folder(inputs.settings);
+  if (!folder || !folder->value.starts_with("file:")) return;
+  const size_t path = std::min(folder->value.find_first_not_of('/', std::strlen("file:")), folder->value.size());
+  if (mount_at(inputs.pods.mounts, "/" + folder->value.substr(path)).kind != FolderKind::kEphemeral) return;
+  choices.choose("flink_checkpoints_in_pod", "true", Basis::kDerived, folder->from() + " is on an emptyDir");
+  choices.remark(
+      "Warning: the checkpoint folder is on an emptyDir, which no other pod can read and which is lost with its pod. "
+      "Keep checkpoints in an object store or on a shared volume.");
+}
+
 /// Without a folder, Flink keeps checkpoints in the JobManager's memory, and fails those with a larger state.
 void check_checkpoint_storage(const RealInputs& inputs, Choices& choices) {
   constexpr uint64_t kLargestStateInMemory = 5 << 20;
@@ -161,8 +177,7 @@ void check_checkpoint_storage(const RealInputs& inputs, Choices& choices) {
   if (storage && lower_case(storage->value) == "jobmanager") {
     choices.unresolved(storage->key,
                        storage->place + ": in the JobManager's memory, a checkpoint fails above 5 MB a task");
-  } else if (!options.find(
-                 {"execution.checkpointing.dir", "state.checkpoints.dir", "state.backend.fs.checkpointdir"})) {
+  } else if (!checkpoint_folder(options)) {
     choices.not_simulated("checkpoints in the JobManager's memory (the files set no checkpoint folder)");
     choices.remark(
         "Warning: the files do not set execution.checkpointing.dir. The scenario assumes that the job's code or the "
@@ -178,6 +193,7 @@ void choose_flink_settings(RealInputs& inputs, Choices& result) {
   name_modes(choices);
   choose_configured_checkpoints(job, choices);
   check_checkpoint_storage(inputs, choices);
+  check_checkpoint_volume(inputs, choices);
   if (!choices.has("engine.checkpoint.interval"))
     choices.ask("engine.checkpoint.interval", "1min",
                 "execution.checkpointing.interval is not set; see the job's code");

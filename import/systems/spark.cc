@@ -317,7 +317,7 @@ void choose_spark_timing(const std::vector<Json>& reports, Choices& choices) {
   choices.choose("spark.observed_batch_time", in_ms(rounded(batch)), Basis::kRead, "progress: triggerExecution");
   if (batch > 0.9 * interval) {
     choices.guess("spark.trigger", "0s", "each batch starts when the previous one has ended");
-    choices.guess("job.busy", "40%", "back-to-back batches do not show it; it decides how fast the job catches up");
+    choices.guess_usual("job.busy", "back-to-back batches do not show it; it decides how fast the job catches up");
     const double busy = std::min(choices.value_of("job.busy", Probability{}).ppb / 1e9, 1.0);
     return choices.choose("spark.batch_overhead", in_ms(rounded(std::max(overhead, batch * (1 - busy)))),
                           Basis::kGuessed, "the part of triggerExecution that job.busy leaves");

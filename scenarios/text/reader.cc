@@ -22,6 +22,7 @@
 #include "scenarios/text/syntax_extension.h"
 #include "scenarios/text/system_alias.h"
 #include "scenarios/text/tree_writer.h"
+#include "scenarios/text/versions.h"
 #include "scenarios/text/without_effect.h"
 #include "wavetank/system.h"
 
@@ -88,15 +89,6 @@ void forget_guesses(Scenario& scenario, std::span<const std::string> overrides) 
   }
 }
 
-/// The dotted keys of the scalars and lists below `map`.
-void collect_stated_keys(const Node& map, const std::string& prefix, std::vector<std::string>& keys) {
-  for (const Node::Entry& entry : map.entries)
-    if (entry.value.kind == Node::Kind::kMap)
-      collect_stated_keys(entry.value, prefix + entry.key + ".", keys);
-    else if (entry.value.kind != Node::Kind::kNull)
-      keys.push_back(prefix + entry.key);
-}
-
 }  // namespace
 
 const SystemKind& default_system(std::span<const SystemKind> systems) {
@@ -131,8 +123,9 @@ ReadResult read_scenario_text(std::span<const SystemKind> systems, const std::st
   reader.suggest_keys_of(*kind);
   prepare_tree(root, scenario, settings, reader, result);
   // Whatever is added to the tree from here on is a default.
-  collect_stated_keys(root, "", scenario.stated);
+  scenario.stated = stated_keys(root);
   expand_alias(root, *kind, reader);
+  scenario.version_defaults = add_version_defaults(root, scenario);
   Reading reading(root, reader, std::filesystem::path(path).parent_path(), scenario);
   const bool knows_inputs = reading.read();
   reading.check_accepted(systems);

@@ -15,6 +15,7 @@
 #include "scenarios/text/override.h"
 #include "scenarios/text/roster.h"
 #include "scenarios/text/syntax_extension.h"
+#include "scenarios/text/versions.h"
 #include "scenarios/text/vocabulary.h"
 #include "wavetank/system.h"
 
@@ -100,9 +101,9 @@ void Reading::report_at(std::string_view path, std::string message, std::string 
 }
 
 void Reading::check_header() {
-  if (scenario_.version != 1)
+  if (scenario_.version == 0 || scenario_.version > kNewestVersion)
     report_at("version",
-              fmt::format("unknown scenario format version {}; this build reads version 1", scenario_.version));
+              fmt::format("unknown scenario format version {}; this build reads versions 1 and 2", scenario_.version));
   if (scenario_.seeds && (*scenario_.seeds == 0 || *scenario_.seeds > limits::kSeeds))
     report_at("seeds", fmt::format("seeds must be between 1 and {}", limits::kSeeds));
   const std::string wrong = find("name") != nullptr ? wrong_with_scenario_name(scenario_.name) : std::string();

@@ -151,7 +151,10 @@ const OptionTable& reproduces_options() {
 
 std::vector<Option> header_options(const SystemKind& kind) {
   return {
-      option("version", &Scenario::version, "Version of the scenario format. Must be 1.").must_be_given(),
+      option("version", &Scenario::version,
+             "Version of the scenario format, 1 or 2. It selects the defaults: version 2 assumes the load and the "
+             "machines of production.")
+          .must_be_given(),
       extends_option(),
       option("name", &Scenario::name, "The scenario's name: lowercase letters, digits and hyphens.").must_be_given(),
       option("summary", &Scenario::summary, "One sentence that describes the scenario."),
@@ -244,6 +247,13 @@ std::vector<Option> tolerance_options() {
                  "The most times that the application's processes may exit by themselves in a real run.")};
 }
 
+Option slowdown_option() {
+  return option("slowdown", &Expectations::slowdown,
+                "The recovery time of a fault that only slows the job down. `duration`: for as long as results are "
+                "late. `delay`: their greatest delay, plus the time from the fault's end until they are on time.")
+      .one_of({"duration", "delay"});
+}
+
 /// A system's own key of the same name takes precedence.
 void append_unless_defined(std::vector<Option>& to, std::vector<Option> options, const Locate& locate) {
   std::erase_if(options, [&](const Option& each) { return std::ranges::count(to, each.name, &Option::name) != 0; });
@@ -275,6 +285,7 @@ ScenarioTable::ScenarioTable(const SystemKind& kind) {
   append_relocated(cluster, hardware_options(), &cluster_in);
   append_unless_defined(expect, accounting_options(), &accounting_limits_in);
   append_relocated(expect, common_expect_options(), &expectations_in);
+  if (kind.adviser != nullptr) append_relocated(expect, {slowdown_option()}, &expectations_in);
   append_unless_defined(expect, tolerance_options(), &expectations_in);
 
   top.push_back(shared_section("cluster", std::move(cluster), "The machines, their disks and the network."));

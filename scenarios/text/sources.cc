@@ -11,6 +11,7 @@
 #include "env/escape.h"
 #include "env/limits.h"
 #include "scenarios/text/secret_values.h"
+#include "scenarios/text/versions.h"
 #include "wavetank/option.h"
 
 namespace wavetank::scenarios {
@@ -65,12 +66,13 @@ Document parse_scenario_document(const std::string& path, std::string_view text)
     // The JSON that `run --json` writes is valid YAML.
     refuse_document(document, document.problem(0, 0, "this is a results file, not a scenario",
                                                fmt::format("show it with `wavetank report {}`", escape::shell(path))));
-  } else if (version != nullptr && parse_option(version->text, number) && number > 1) {
+  } else if (version != nullptr && parse_option(version->text, number) && number > kNewestVersion) {
     refuse_document(
-        document, document.problem(
-                      version->line, version->column,
-                      fmt::format("scenario format version {} is newer than this build, which reads version 1", number),
-                      "upgrade Wavetank to run this scenario"));
+        document,
+        document.problem(
+            version->line, version->column,
+            fmt::format("scenario format version {} is newer than this build, which reads versions 1 and 2", number),
+            "upgrade Wavetank to run this scenario"));
   }
   return document;
 }

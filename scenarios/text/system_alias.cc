@@ -7,19 +7,10 @@
 #include <memory>
 
 #include "scenarios/text/override.h"
+#include "scenarios/text/versions.h"
 
 namespace wavetank::scenarios {
 namespace {
-
-/// The value at a dotted key, or the scalar or list that stands in place of one of its sections. Null if it is not set.
-const Node* given_value(const Node* node, std::string_view key) {
-  while (node != nullptr && node->kind == Node::Kind::kMap && !key.empty()) {
-    const std::string_view part = key.substr(0, key.find('.'));
-    key.remove_prefix(std::min(key.size(), part.size() + 1));
-    node = node->find(part);
-  }
-  return node != nullptr && node->kind == Node::Kind::kNull ? nullptr : node;
-}
 
 /// -1 for `--set`, 0 for the scenario's own file, and more for each further base.
 int source_depth(const Node& node) { return node.line < 0 ? -1 : node.line / Sources::kLinesPerFile; }

@@ -6,6 +6,7 @@
 #include "scenarios/text/reader.h"
 #include "scenarios/text/scenario_table.h"
 #include "scenarios/text/syntax_extension.h"
+#include "scenarios/text/versions.h"
 #include "scenarios/text/yaml_text.h"
 #include "scenarios/text/yaml_writer.h"
 
@@ -92,7 +93,7 @@ std::string write_scenario(const Scenario& scenario, const std::string& folder) 
     else if (syntax == nullptr || !syntax->write(option, scenario, defaults, writer))
       writer.option(0, option, &scenario, &defaults);
   }
-  return writer.take();
+  return with_values_against_version(writer.take(), scenario);
 }
 
 }  // namespace wavetank::scenarios

@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "systems/advice/assumptions.h"
+#include "systems/advice/production_defaults.h"
 #include "systems/advice/remedy_list.h"
 #include "systems/advice/setting_effects.h"
 #include "systems/advice/stream_remedies.h"
@@ -80,6 +81,7 @@ class BuiltInAdviser final : public scenarios::Adviser {
     const ScenarioSettings settings(scenario);
     subject.system = settings.model().title;
     subject.unmeasured = unmeasured_in(settings);
+    subject.hazards = settings.model().hazards;
     subject.of_records = runs_stream_job(scenario);
     if (!subject.of_records && traits_of(scenario).load_unit.empty()) return;
     const auto workers = std::ranges::count(scenario.system->roster().nodes, "worker", &NodePlace::role);
@@ -145,6 +147,14 @@ class BuiltInAdviser final : public scenarios::Adviser {
   bool may_depend_on(const scenarios::Scenario& scenario, const scenarios::RunResult& run,
                      const std::string& unresolved) const override {
     return may_have_reached(scenario, run, unresolved);
+  }
+
+  std::vector<std::string> production_defaults(const scenarios::Scenario& scenario,
+                                               const scenarios::Node& root) const override {
+    return systems::production_defaults(scenario, root);
+  }
+  std::string own_value(const scenarios::Scenario& scenario, std::string_view key) const override {
+    return systems::own_value(scenario, key);
   }
 
   std::vector<std::string_view> assumed_keys(const SystemKind& kind) const override {

@@ -6,6 +6,7 @@
 #include <fnmatch.h>
 
 #include <algorithm>
+#include <cmath>
 
 #include "engine/operators/registry.h"
 #include "scenarios/run/phased_faults.h"
@@ -13,6 +14,8 @@
 #include "scenarios/text/scenario_table.h"
 #include "systems/advice/setting_effects.h"
 #include "systems/advice/settings.h"
+#include "systems/pipeline/scale/busy.h"
+#include "systems/pipeline/scale/job_shape.h"
 #include "systems/pipeline/system.h"
 
 namespace wavetank::systems {
@@ -23,6 +26,7 @@ using AssumedRuns = std::span<const scenarios::RunResult* const>;
 
 constexpr size_t kMainAssumptions = 3;
 constexpr std::string_view kAssumedStore = "cluster.object_store.per_client";
+constexpr std::string_view kAssumedState = "job.state";
 constexpr std::string_view kAssumedReplicas = "cluster.replicas";
 
 constexpr AssumedKey kAssumedLoad[] = {
@@ -34,7 +38,7 @@ constexpr AssumedKey kAssumedLoad[] = {
 
 constexpr AssumedKey kAssumedSizes[] = {
     {kAssumedReplicas, "a replication factor of {}", Matters::kWithBrokerOutage},
-    {"job.state", "{} of state", Matters::kWithRestore, "job.operators.*.state *.entry_size *.preload.entries",
+    {kAssumedState, "{} of state", Matters::kWithRestore, "job.operators.*.state *.entry_size *.preload.entries",
      "a few bytes of state per key"},
     {kAssumedStore, "a store with {} per worker", Matters::kWithRestore, "cluster.store_disk.*",
      "a store with one machine's bandwidth"},
@@ -128,8 +132,8 @@ class AssumptionList {
     const scenarios::Scenario& scenario = settings_.scenario();
     std::vector<scenarios::Assumption> list;
     for (const AssumedKey& row : assumed_keys_of(scenario.system.kind()))
-      if (is_assumed(scenario, row) && scenarios::why_ignored(scenario, row.key).empty() &&
-          (stateful_ || row.matters != Matters::kWithRestore))
+      if ((is_assumed(scenario, row) || (row.key == kAssumedState && !turnover_remark().empty())) &&
+          scenarios::why_ignored(scenario, row.key).empty() && (stateful_ || row.matters != Matters::kWithRestore))
         list.push_back(assumption(row));
     std::ranges::stable_sort(list, std::greater(), [](const scenarios::Assumption& each) {
       return std::pair(!each.remark.empty(), each.main);
@@ -142,17 +146,58 @@ class AssumptionList {
   scenarios::Assumption assumption(const AssumedKey& row) const {
     scenarios::Assumption assumed{.key = std::string(row.key), .value = settings_.text(row.key)};
     const bool unset = assumed.value.empty() || assumed.value == "0%" || assumed.value == "0B";
-    assumed.description = unset && !row.if_unset.empty() ? std::string(row.if_unset)
-                                                         : fmt::format(fmt::runtime(row.description), assumed.value);
+    assumed.description = unset && !row.if_unset.empty()
+                              ? std::string(row.if_unset)
+                              : fmt::format(fmt::runtime(row.description), usual_spelling(row.key, assumed.value));
+    if (row.key == scenarios::kLoadKey && !unset) assumed.description += overridden_load();
+    if (row.key == kAssumedState) assumed.remark = turnover_remark();
     if (row.key == kAssumedStore) assumed.remark = store_remark(assumed);
     if (row.key == kAssumedReplicas) assumed.remark = replicas_remark();
     assumed.main = !assumed.remark.empty() || (timed_ && matters(row.matters));
     return assumed;
   }
 
+  /// The throughput of storage is usually given in bytes, and that of a network in bits.
+  static std::string usual_spelling(std::string_view key, const std::string& value) {
+    Bandwidth bandwidth;
+    if (key != kAssumedStore || !parse_option(value, bandwidth)) return value;
+    return fmt::format("{:g}MB/s", static_cast<double>(bandwidth.bits_per_second) / 8e6);
+  }
+
   bool matters(Matters when) const {
     if (when == Matters::kWithRestore) return any_run_restarted(runs_);
     return when == Matters::kAlways || (when == Matters::kWithBrokerOutage && !broker_outage_.empty());
+  }
+
+  /// `job.busy` describes the file, whose load or machines an override may have changed.
+  std::string overridden_load() const {
+    const scenarios::Scenario& scenario = settings_.scenario();
+    const double assumed = pipeline::job_of(scenario).busy.ppb / 1e9;
+    const double load = pipeline::cpu_load_of(scenario).value_or(assumed);
+    return std::abs(load - assumed) < 0.05 ? "" : fmt::format(", and so {:.0f}% with these settings", 100 * load);
+  }
+
+  /// Windows that hold far more than their input must replace it at a rate that the user may not have meant.
+  std::string turnover_remark() const {
+    constexpr double kImplausibleGrowth = 10;
+    if (!stateful_) return {};
+    const engine::JobSpec& job = pipeline::job_of(settings_.scenario());
+    Duration lifetime;
+    for (const engine::VertexSpec& vertex : job.vertices) {
+      if (!engine::type_of_vertex(vertex).keyed) continue;
+      if (pipeline::tumbling_size(vertex) == 0_s) return {};
+      lifetime = std::max(lifetime, pipeline::tumbling_size(vertex));
+    }
+    double input = 0;
+    for (const pipeline::SourceShape& source : pipeline::source_shapes(settings_.scenario()))
+      input += source.rate * source.record_bytes;
+    const auto state = static_cast<double>(job.state.bytes);
+    const double growth = state / pipeline::seconds_in(lifetime);
+    if (input == 0 || growth < kImplausibleGrowth * input || growth < 100e6) return {};
+    return fmt::format(
+        "The job replaces its {} of state every {}, which is {:.0f} times its input (assumed: job.state lies in its "
+        "windows; give long-lived state to a `running_aggregate`).",
+        pipeline::rounded_bytes(state), for_people(lifetime), growth / input);
   }
 
   std::string store_remark(const scenarios::Assumption& store) const {

@@ -68,6 +68,11 @@ ScenarioSettings::ScenarioSettings(const scenarios::Scenario& scenario)
   if (model_.name.empty()) model_.name = system();
 }
 
+bool ScenarioSettings::has_key(std::string_view key) const {
+  // Entering a section only takes an address.
+  return option_at(table_, const_cast<scenarios::Scenario&>(scenario_), key).first != nullptr;
+}
+
 std::string ScenarioSettings::text(std::string_view key) const {
   // Entering a section only takes an address.
   const auto [option, object] = option_at(table_, const_cast<scenarios::Scenario&>(scenario_), key);

@@ -23,6 +23,7 @@ class ScenarioSettings {
   /// Its `title` and `name` are never empty.
   const Model& model() const { return model_; }
 
+  bool has_key(std::string_view key) const;
   /// As a scenario writes it; "" for a key that the system does not have, or one of the job or a fault.
   std::string text(std::string_view key) const;
   template <class T>

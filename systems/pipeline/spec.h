@@ -132,6 +132,7 @@ struct PipelineSpec {
   /// Flink options that the job sets itself, so that the cluster's configuration cannot change them.
   std::vector<std::string> flink_set_in_job;
   std::string flink_high_availability = "unknown";  ///< or enabled, disabled
+  bool flink_checkpoints_in_pod = false;            ///< the checkpoint folder is on an emptyDir
   CpuTime flink_sampled_cost = {};                  ///< per record, as measured on a sample; 0: none was
   engine::JobSpec job;
   WorkloadSpec workload;

@@ -97,5 +97,12 @@ class ScaledCounts(unittest.TestCase):
                              if one["invariant"] in ("accounting", "output-size")), len(counts))
 
 
+class Sessions(unittest.TestCase):
+    def test_results_that_only_the_end_of_the_input_closes_are_counted_if_there_are_no_others(self):
+        job = ("job.operators.kept={from: events, session_window: {gap: 30s, aggregate: count}}", "start=warm",
+               "workload={rate: 100/s, keys: 20, duration: 30s}", "scale=auto")
+        self.assertEqual(run("barrier", *job)["counts"]["output_records"], 20)
+
+
 if __name__ == "__main__":
     unittest.main(argv=sys.argv[:1])

@@ -153,11 +153,18 @@ void PipelineSystem::derive_costs(scenarios::Reading& reading, std::span<const s
   // `busy` was observed on the file's cluster and load. Overrides ask what the same code does on another.
   std::vector<std::string> kept;
   for (const std::string& each : overrides)
-    if (each.starts_with("job.busy=") || each.starts_with("scale=")) kept.push_back(each);
+    if (each.starts_with("job.busy=") || each.starts_with("scale=") || each.starts_with("version="))
+      kept.push_back(each);
   const scenarios::Node* const cost = reading.find("engine.costs.per_record");
   const scenarios::Node* const busy = reading.find("job.busy");
   if (cost != nullptr && (cost->line < 0 || busy == nullptr || busy->line >= 0)) return;
-  const std::optional<scenarios::Scenario> observed = kept.size() == overrides.size() ? std::nullopt : reread(kept);
+  // An assumed load was observed on no system, so it holds for each of those that are compared.
+  const auto sets = [](std::span<const std::string> settings, std::string_view prefix) {
+    return std::ranges::any_of(settings, [&](const std::string& each) { return each.starts_with(prefix); });
+  };
+  const bool as_given =
+      kept.size() == overrides.size() || (sets(scenario.version_defaults, "job.busy=") && sets(overrides, "system="));
+  const std::optional<scenarios::Scenario> observed = as_given ? std::nullopt : reread(kept);
   const bool usable =
       observed && scenarios::scale_extension_of(*observed) != nullptr && job_of(*observed).busy == pipeline.job.busy;
   engine_of(scenario).costs.per_record = usable ? engine_of(*observed).costs.per_record : cost_for_busy_share(scenario);

@@ -8,7 +8,6 @@
 #include <cmath>
 
 #include "engine/operators/registry.h"
-#include "scenarios/time_limits.h"
 #include "systems/pipeline/caveats.h"
 #include "systems/pipeline/scale/busy.h"
 
@@ -28,31 +27,14 @@ void find_busy_conflict(const scenarios::Scenario& real, Scale& scale) {
       "such "
       "as that of '{}'. Correct or remove one of the two.",
       100 * stated, 100 * scale.busy, costliest->name);
-  // Only the caveat keeps a waived limit from passing.
-  scale.excuses_slowness = scale.busy > stated && real.expect.violated.empty() &&
-                           std::ranges::count(real.expect.accept, kScaledRun.name) == 0 &&
-                           std::ranges::count(real.ruled_out, kScaledRun.name) == 0;
 }
 
 void report_busy_conflict(const PipelineSpec& pipeline, scenarios::RunResult& result) {
   const Scale& scale = *pipeline.derived;
   if (scale.busy_conflict.empty()) return;
-  bool waived = false;
-  for (Finding& finding : result.findings) {
-    if (!scale.excuses_slowness || finding.verdict != Verdict::kViolated ||
-        !scenarios::is_time_limit(finding.invariant))
-      continue;
-    finding = {.invariant = finding.invariant,
-               .sentence = finding.sentence,
-               .verdict = Verdict::kWaived,
-               .summary = finding.summary,
-               .waivers = {"the job was busier than job.busy says"}};
-    waived = true;
-  }
-  if (scale.busy < pipeline.job.busy.ppb / 1e9)
-    add_timing_caveat(kScaledRun, scale.busy_conflict, {.slower = kUnbounded}, result.details);
-  else
-    add_caveat(kScaledRun, scale.busy_conflict, waived, result.details);
+  const bool too_idle = scale.busy < pipeline.job.busy.ppb / 1e9;
+  add_timing_caveat(kScaledRun, scale.busy_conflict,
+                    too_idle ? TimingReach{.slower = kUnbounded} : TimingReach{.faster = kUnbounded}, result.details);
 }
 
 }  // namespace wavetank::pipeline

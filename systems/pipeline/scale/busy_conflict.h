@@ -6,10 +6,10 @@
 
 namespace wavetank::pipeline {
 
-/// Sets Scale::busy_conflict and Scale::excuses_slowness. `scale` already has its busy share.
+/// Sets Scale::busy_conflict. `scale` already has its busy share.
 void find_busy_conflict(const scenarios::Scenario& real, Scale& scale);
 
-/// Adds the conflict of a derived `pipeline` as a caveat, and waives the time limits that it may have broken.
+/// Adds the conflict of a derived `pipeline` as a caveat about timing.
 void report_busy_conflict(const PipelineSpec& pipeline, scenarios::RunResult& result);
 
 }  // namespace wavetank::pipeline

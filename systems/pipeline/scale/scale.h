@@ -54,7 +54,6 @@ struct Scale {
   bool overloaded = false;               ///< one of them says that the job cannot keep up with its input
   /// The caveat that the operators' own costs keep the job from being as busy as `job.busy` says; "" if they do not.
   std::string busy_conflict;
-  bool excuses_slowness = false;  ///< that caveat makes the job too busy, and the scenario does not accept it
 };
 
 /// All functions of this folder take a valid scenario.

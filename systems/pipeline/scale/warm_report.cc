@@ -164,9 +164,11 @@ void report_scaled_run(const Deployment& deployment, const faults::History& hist
   add_busy_figures(scenario, history, measured.busy, report);
   if (report.consumer) note_record_time(scenario, report.consumer->latency.p50, report.scale->notes);
   if (!scale.warm) return;
+  // The windows that the end of the input closes do not count, unless the job has no other results.
   if (measured.input_sealed != Time::never())
-    report.counts.output_records =
-        std::min(report.counts.output_records, deployment.tail.records_at(measured.input_sealed));
+    if (const uint64_t earlier = deployment.tail.records_at(measured.input_sealed);
+        earlier > results_of_history(deployment))
+      report.counts.output_records = std::min(report.counts.output_records, earlier);
   check_warm_start(deployment, static_cast<uint64_t>(faults::progress_of(history).at(Time{})), report.details);
   leave_out_history(deployment, report);
 }

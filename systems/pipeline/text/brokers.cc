@@ -33,12 +33,11 @@ void flatten_brokers(scenarios::Node& root) {
   }
 }
 
-scenarios::Node one_broker() { return {.kind = scenarios::Node::Kind::kScalar, .text = "1"}; }
-
+/// Null if it is not given.
 scenarios::Node brokers_of(const scenarios::Node& root) {
   const scenarios::Node* const cluster = root.find("cluster");
   const scenarios::Node* const brokers = cluster != nullptr ? cluster->find("brokers") : nullptr;
-  return brokers != nullptr ? *brokers : one_broker();
+  return brokers != nullptr ? *brokers : scenarios::Node();
 }
 
 /// Turns `brokers: {count: 4, replicas: 3}` into `brokers: 4, replicas: 3`; all stays at its line and column. `before`
@@ -50,7 +49,7 @@ void unfold_brokers(scenarios::Node& root, scenarios::SectionReader& reader,
   scenarios::Node* const brokers = scenarios::child_node(cluster, "brokers");
   if (brokers == nullptr || brokers->kind != scenarios::Node::Kind::kMap) return;
   const std::vector<std::string> keys(std::begin(kBrokerKeys), std::end(kBrokerKeys));
-  for (scenarios::Node::Entry& entry : std::exchange(*brokers, before.value_or(one_broker())).entries) {
+  for (scenarios::Node::Entry& entry : std::exchange(*brokers, before.value_or(scenarios::Node())).entries) {
     scenarios::Node* const said = scenarios::child_node(cluster, entry.key == "count" ? "brokers" : entry.key);
     if (std::ranges::find(keys, entry.key) == keys.end()) {
       reader.unknown_key(entry, "brokers", keys);
@@ -63,6 +62,8 @@ void unfold_brokers(scenarios::Node& root, scenarios::SectionReader& reader,
                                                             scenarios::Sources::line_in_file(said->line)));
     }
   }
+  // Without a count, the default applies.
+  if (cluster->find("brokers")->kind == scenarios::Node::Kind::kNull) scenarios::erase_key(*cluster, "brokers");
 }
 
 }  // namespace

@@ -40,10 +40,14 @@ const OptionTable& real_job_options() {
           option(
               "flink_set_in_job", &PipelineSpec::flink_set_in_job,
               "Flink options that the job sets in its own code, so that the cluster configuration cannot change them."),
-          option("flink_high_availability", &PipelineSpec::flink_high_availability,
-                 "Whether the real Flink cluster has high availability. Unless it has, a run in which the job survives "
-                 "the loss of its only coordinator is inconclusive.")
+          option(
+              "flink_high_availability", &PipelineSpec::flink_high_availability,
+              "Whether the real Flink cluster has high availability. Without it, the job is lost with its JobManager. "
+              "While it is unknown, a run in which the only JobManager fails is inconclusive.")
               .one_of({"unknown", "enabled", "disabled"}),
+          option("flink_checkpoints_in_pod", &PipelineSpec::flink_checkpoints_in_pod,
+                 "Whether the checkpoint folder is on an `emptyDir`, which is lost with its pod. A run that restores a "
+                 "checkpoint is then inconclusive."),
           option(
               "flink_sampled_cost", &PipelineSpec::flink_sampled_cost,
               "The cost per record that `import flink --measure-cost` measured on a sample. While "

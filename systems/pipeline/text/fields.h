@@ -10,6 +10,9 @@
 
 namespace wavetank::pipeline {
 
+/// The keys of `expect` that are short for a `guarantee`.
+inline constexpr std::string_view kGuaranteeFlags[] = {"exactly_once", "at_least_once", "at_most_once"};
+
 const OptionTable& workload_options();
 const OptionTable& expected_output_options();
 const OptionTable& sink_expectation_options();

@@ -9,6 +9,7 @@
 
 #include "engine/operators/registry.h"
 #include "scenarios/text/name.h"
+#include "scenarios/text/tree_writer.h"
 #include "systems/pipeline/text/fields.h"
 #include "systems/pipeline/text/scale.h"
 #include "systems/pipeline/text/setting_text.h"
@@ -152,6 +153,11 @@ class JobReader {
     }
     for (const scenarios::Node::Entry& field : entry.value.entries) {
       if (scenarios::repeated(entry.value, field) || field.key == "type" || read_common(vertex, field)) continue;
+      if (field.key == "mode" && (field.value.text == "exactly_once" || field.value.text == "at_least_once")) {
+        broken("a sink's mode says how it writes, and not what that guarantees", scenarios::place_of(field.value),
+               field.value.text == "exactly_once" ? "write mode: transactional" : "write mode: plain");
+        continue;
+      }
       if (type->options->find(field.key) != nullptr) {
         read_setting(vertex, *type->options, field);
         continue;
@@ -197,6 +203,7 @@ class JobReader {
     const scenarios::Node& value = entry.value;
     if (const Option* option = shorthand_option(*type.options, value)) return read_setting(vertex, *option, entry);
     if (!reader_.expect_map(value, type.name, scenarios::place_of(entry))) return;
+    if (type.name == "window" && value.find("session") != nullptr) return refuse_session(entry);
     for (const scenarios::Node::Entry& field : value.entries) {
       if (scenarios::repeated(value, field)) continue;
       if (type.options->find(field.key) != nullptr)
@@ -205,6 +212,13 @@ class JobReader {
         reader_.unknown_key(field, type.name, scenarios::keys_of(*type.options));
     }
     reader_.require(*type.options, value, scenarios::place_of(entry));
+  }
+
+  void refuse_session(const scenarios::Node::Entry& window) {
+    scenarios::Node corrected = window.value;
+    std::ranges::find(corrected.entries, "session", &scenarios::Node::Entry::key)->key = "gap";
+    broken("a session window is an operator of its own", scenarios::place_of(window),
+           "write session_window: " + scenarios::flow_yaml(corrected));
   }
 
   void require_input(const VertexSpec& vertex, const scenarios::Node::Entry& entry, const char* noun) {

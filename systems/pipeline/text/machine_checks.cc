@@ -21,9 +21,9 @@ struct MachineChecker {
   void check_cluster() {
     const MachinesSpec& cluster = machines_;
     if (cluster.coordinators != 1 && cluster.coordinators != 3 && cluster.coordinators != 5) {
-      reading_.report_at("cluster.coordinators",
-                         fmt::format("coordinators must be 1, 3 or 5, not {}", cluster.coordinators),
-                         "a group of 3 tolerates one failure, a group of 5 tolerates two");
+      reading_.report_at(
+          "cluster.coordinators", fmt::format("coordinators must be 1, 3 or 5, not {}", cluster.coordinators),
+          "a group of 3 tolerates one failure, a group of 5 tolerates two; for a JobManager with one standby, write 3");
       machines_.coordinators = 1;
     }
     if (cluster.stores != 1 && cluster.stores != 3 && cluster.stores != 5) {

@@ -57,7 +57,8 @@ const OptionTable& machines_options() {
       "cluster",
       {
           option("coordinators", &MachinesSpec::coordinators,
-                 "Number of coordinators (JobManagers): 1, or 3 or 5 with leader election."),
+                 "Number of coordinators (JobManagers): 1, or 3 or 5 with leader election. For Flink, see also "
+                 "flink_high_availability."),
           section("workers", &MachinesSpec::workers, workers_options(), "The machines that run tasks (TaskManagers)."),
           option("brokers", &MachinesSpec::brokers,
                  "Number of log brokers. Also accepts `{count: 4, replicas: 3, min_in_sync: 2}`."),

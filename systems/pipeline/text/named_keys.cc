@@ -12,7 +12,9 @@
 namespace wavetank::pipeline {
 namespace {
 
-constexpr const char* kExactlyOnceSummary = "`true` is short for `guarantee: exactly_once`, and `false` for `none`.";
+std::string guarantee_flag_summary(std::string_view flag) {
+  return fmt::format("`true` is short for `guarantee: {}`, and `false` for `none`.", flag);
+}
 
 void add_vertex_fields(const std::string& path, engine::VertexKind kind, scenarios::FieldList& fields) {
   const std::string name = path + ".NAME";
@@ -72,7 +74,9 @@ void PipelineSystem::add_fields(const std::string& path, scenarios::FieldList& f
   if (path == "workload.sources")
     fields.add(path + ".NAME", OptionType::kSection,
                "Takes the same keys as `workload`. " + workload_options().find("sources")->summary);
-  if (path == "expect") fields.add("expect.exactly_once", OptionType::kBoolean, kExactlyOnceSummary);
+  if (path == "expect")
+    for (const std::string_view flag : kGuaranteeFlags)
+      fields.add(fmt::format("expect.{}", flag), OptionType::kBoolean, guarantee_flag_summary(flag));
   if (path == "rescale") fields.add_table("rescale[]", rescale_step_options());
   if (path == "expect.sinks") {
     fields.add(path + ".NAME", OptionType::kSection, "The name of one of the job's sinks.");
@@ -99,8 +103,9 @@ void PipelineSystem::extend_schema(const std::string& path, scenarios::MapSchema
     map.value_of("sources") = scenarios::schema::named(scenarios::table_schema(workload_options()));
   if (path == "expect") {
     map.value_of("sinks") = scenarios::schema::named(scenarios::table_schema(sink_expectation_options()));
-    map.properties["exactly_once"] =
-        scenarios::schema::described(scenarios::schema::of_type("boolean"), kExactlyOnceSummary);
+    for (const std::string_view flag : kGuaranteeFlags)
+      map.properties[std::string(flag)] =
+          scenarios::schema::described(scenarios::schema::of_type("boolean"), guarantee_flag_summary(flag));
   }
 }
 

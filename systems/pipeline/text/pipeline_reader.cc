@@ -82,7 +82,7 @@ bool PipelineReader::read_expect(const scenarios::Node::Entry& section) {
   reader_.read(table, section.value, scenarios::place_of(section), &reading_.scenario(),
                [&](const scenarios::Node::Entry& entry) {
                  if (entry.key == "sinks") sinks = &entry.value;
-                 return entry.key == "sinks" || read_exactly_once(entry);
+                 return entry.key == "sinks" || read_guarantee_flag(entry);
                });
   if (sinks == nullptr || !reader_.expect_map(*sinks, "expect.sinks", scenarios::place_of(section))) return true;
   for (const scenarios::Node::Entry& entry : sinks->entries) {
@@ -93,13 +93,24 @@ bool PipelineReader::read_expect(const scenarios::Node::Entry& section) {
   return true;
 }
 
-/// `exactly_once: true` is how older files say `guarantee: exactly_once`, and false `guarantee: none`.
-bool PipelineReader::read_exactly_once(const scenarios::Node::Entry& entry) {
-  if (entry.key != "exactly_once") return false;
+/// `exactly_once: true` is short for `guarantee: exactly_once`, and false for `guarantee: none`.
+bool PipelineReader::read_guarantee_flag(const scenarios::Node::Entry& entry) {
+  if (std::ranges::count(kGuaranteeFlags, entry.key) == 0) return false;
   bool asked = true;
   if (const Result<void> read = parse_option(entry.value.text, asked); !read)
-    reader_.report(scenarios::place_of(entry.value), "exactly_once: " + read.error().message);
-  pipeline_.expect.guarantee = asked ? "exactly_once" : "none";
+    reader_.report(scenarios::place_of(entry.value), entry.key + ": " + read.error().message);
+  // Whatever the order of several flags, the strongest guarantee that they ask for is checked.
+  const auto is_asked = [&](std::string_view flag) {
+    const scenarios::Node* const node = reading_.find(fmt::format("expect.{}", flag));
+    bool value = false;
+    return node != nullptr && parse_option(node->text, value) && value;
+  };
+  const bool no_loss = is_asked("exactly_once") || is_asked("at_least_once");
+  const bool no_duplicate = is_asked("exactly_once") || is_asked("at_most_once");
+  if (no_loss)
+    pipeline_.expect.guarantee = no_duplicate ? "exactly_once" : "at_least_once";
+  else
+    pipeline_.expect.guarantee = no_duplicate ? "at_most_once" : "none";
   return true;
 }
 

@@ -30,7 +30,7 @@ class PipelineReader {
  private:
   bool read_workload(const scenarios::Node::Entry& section);
   bool read_expect(const scenarios::Node::Entry& section);
-  bool read_exactly_once(const scenarios::Node::Entry& entry);
+  bool read_guarantee_flag(const scenarios::Node::Entry& entry);
   void check_workload(const scenarios::Node& node, WorkloadSpec& workload);
   void check_keys(const scenarios::Node& node, const KeysSpec& keys);
   void find_file(const scenarios::Node& node, WorkloadSpec& workload);

@@ -245,9 +245,10 @@ TEST(Reader, a_heartbeat_that_is_always_late_is_refused) {
 
 TEST(Reader, coordinators_are_a_group_that_can_elect_one) {
   EXPECT_EQ(problems_of(kSmall, {"cluster.coordinators=3"}), "");
-  EXPECT_EQ(problems_of(kSmall, {"cluster.coordinators=2"}),
-            "--set: coordinators must be 1, 3 or 5, not 2\n  cluster.coordinators=2\n                       ^\n  a "
-            "group of 3 tolerates one failure, a group of 5 tolerates two\n");
+  EXPECT_EQ(
+      problems_of(kSmall, {"cluster.coordinators=2"}),
+      "--set: coordinators must be 1, 3 or 5, not 2\n  cluster.coordinators=2\n                       ^\n  a "
+      "group of 3 tolerates one failure, a group of 5 tolerates two; for a JobManager with one standby, write 3\n");
   EXPECT_EQ(problems_of(kSmall, {"engine.consensus.election_timeout=100ms"}),
             "--set: the election timeout (100ms) must be longer than the consensus heartbeat interval (100ms)\n  "
             "engine.consensus.election_timeout=100ms\n                                    ^\n  allow several "

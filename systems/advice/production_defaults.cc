@@ -1,0 +1,161 @@
+// One table. A default gives way to its own key, and to the keys that say the same or would contradict it.
+#include "systems/advice/production_defaults.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cmath>
+
+#include "env/check.h"
+#include "scenarios/text/override.h"
+#include "scenarios/text/versions.h"
+#include "scenarios/text/without_effect.h"
+#include "systems/advice/setting_effects.h"
+#include "systems/advice/settings.h"
+#include "systems/pipeline/system.h"
+
+namespace wavetank::systems {
+namespace {
+
+using scenarios::Node;
+
+constexpr uint32_t kUsualReplicas = 3;
+
+template <class T>
+T value_in(const Node& root, std::string_view key, T otherwise) {
+  const Node* const node = scenarios::given_value(&root, key);
+  T value = otherwise;
+  return node != nullptr && parse_option(node->text, value) ? value : otherwise;
+}
+
+/// Of all sources that generate their input.
+double input_bytes_per_second(const Node& root) {
+  const Node* const sources = scenarios::given_value(&root, "job.sources");
+  if (sources == nullptr) return 0;
+  const Rate shared_rate = value_in(root, "workload.rate", pipeline::WorkloadSpec().rate);
+  const ByteSize shared_size = value_in(root, "workload.record_size", ByteSize{});
+  const Node* const workloads = scenarios::given_value(&root, "workload.sources");
+  const Node shared;
+  double bytes = 0;
+  for (const Node::Entry& source : sources->entries) {
+    const Node* const found = workloads != nullptr ? workloads->find(source.key) : nullptr;
+    const Node& own = found != nullptr ? *found : shared;
+    bytes += static_cast<double>(value_in(own, "rate", shared_rate).per_hour) / 3600 *
+             static_cast<double>(value_in(own, "record_size", shared_size).bytes);
+  }
+  return bytes;
+}
+
+std::string usual_replicas(const Node& root) {
+  const uint32_t replicas = production_replicas(value_in(root, "cluster.brokers", kUsualReplicas));
+  // A Raft group has an odd size.
+  const bool raft = value_in<std::string>(root, "cluster.replication", "raft") == "raft";
+  return std::to_string(raft && replicas == 2 ? 1 : replicas);
+}
+
+std::string usual_brokers(const Node& root) {
+  return std::to_string(production_brokers(input_bytes_per_second(root), value_in(root, "cluster.replicas", 1U)));
+}
+
+/// Default brokers allow no more. A job with rare checkpoints needs more, so its brokers must have been changed.
+std::string usual_transaction_timeout(const Node& root) {
+  return value_in(root, "engine.checkpoint.interval", 0_s) <= 5_min ? production_value("engine.transaction_timeout")
+                                                                    : "";
+}
+
+/// Only where nothing but running aggregates has keys, because the results of other operators depend on their number.
+std::string usual_keys(const Node& root) {
+  const Node* const operators = scenarios::given_value(&root, "job.operators");
+  const uint64_t state = value_in(root, "job.state", ByteSize{}).bytes;
+  if (operators == nullptr || state == 0 || value_in<std::string>(root, "scale", "") != "auto") return {};
+  const auto is_one_of = [](const Node::Entry& op, std::initializer_list<std::string_view> types) {
+    return std::ranges::any_of(types, [&](std::string_view type) { return op.value.find(type) != nullptr; });
+  };
+  for (const Node::Entry& op : operators->entries)
+    if (!is_one_of(op, {"running_aggregate", "map", "filter"})) return {};
+  return std::to_string(production_keys(static_cast<double>(state)));
+}
+
+struct ProductionDefault {
+  std::string_view key;
+  std::string_view value;
+  std::string_view unless = {};  ///< patterns of stated keys, separated by spaces
+  /// Replaces `value` with one that suits the document and the rows above; "": none.
+  std::string (*derive)(const Node& root) = nullptr;
+  std::string_view if_unset = {};  ///< the override that switches the default off, if its key cannot be emptied
+};
+
+constexpr ProductionDefault kProductionDefaults[] = {
+    {"scale", "auto", "engine.weight.* expect.results expect.sinks.*.results"},
+    {"job.busy", "40%", "engine.costs.per_record job.operators.*.cost consumer.blocking_call copies.count"},
+    {"workload.record_size", "500B", "workload.file workload.sources.*.file"},
+    {"workload.keys.count", "", "workload.keys.* workload.file workload.sources.*", usual_keys},
+    {"cluster.workers.cores", "4"},
+    {"cluster.workers.concurrency", "4"},
+    {"cluster.network.bandwidth", "10Gbit/s"},
+    {"cluster.object_store.per_client", "150MB/s", "cluster.stores cluster.store_disk.*", nullptr, "cluster.stores=1"},
+    {"cluster.replication", "kafka", "engine.replication.*"},
+    {"cluster.replicas", "3", "", usual_replicas},
+    {"cluster.brokers", "3", "", usual_brokers},
+    {"engine.transaction_timeout", "15min", "", usual_transaction_timeout},
+    {"expect.slowdown", "delay"},
+};
+
+const ProductionDefault& row_of(std::string_view key) {
+  const auto* const row = std::ranges::find(kProductionDefaults, key, &ProductionDefault::key);
+  CHECK(row != std::end(kProductionDefaults), "{} has no default for production", key);
+  return *row;
+}
+
+/// Systems without a stream job have keys of these names for other things, such as Pulsar's brokers.
+bool suits_system(const scenarios::Scenario& scenario, const ScenarioSettings& settings, std::string_view key) {
+  const bool stream_job = dynamic_cast<const pipeline::PipelineSystem*>(scenario.system.get()) != nullptr;
+  if (!stream_job && key != "expect.slowdown" && key != "cluster.workers.concurrency") return false;
+  return settings.has_key(key) && scenarios::why_ignored(scenario, key).empty();
+}
+
+}  // namespace
+
+std::string production_value(std::string_view key) { return std::string(row_of(key).value); }
+
+uint32_t production_replicas(uint32_t brokers) { return std::clamp(brokers, 1U, kUsualReplicas); }
+
+uint64_t production_keys(double state_bytes) {
+  constexpr double kStateOfAKey = 500;
+  return static_cast<uint64_t>(std::clamp(state_bytes / kStateOfAKey, 1e3, 4e9));
+}
+
+uint32_t production_brokers(double bytes_per_second, uint32_t replicas) {
+  // A broker also stores output, and must leave room for a job that catches up.
+  constexpr double kInputOfABroker = 75e6;
+  constexpr double kMostBrokers = 30;
+  const double needed = std::ceil(bytes_per_second * replicas / kInputOfABroker);
+  return std::max(static_cast<uint32_t>(std::clamp<double>(needed, kUsualReplicas, kMostBrokers)), replicas);
+}
+
+std::vector<std::string> production_defaults(const scenarios::Scenario& scenario, const Node& root) {
+  const ScenarioSettings settings(scenario);
+  const std::vector<std::string> stated = scenarios::stated_keys(root);
+  Node resolved = root;
+  std::vector<std::string> defaults;
+  std::vector<scenarios::Problem> none;
+  for (const ProductionDefault& row : kProductionDefaults) {
+    // A default must not hide that a section is missing or malformed.
+    if (scenarios::given_value(&root, row.key) != nullptr || !suits_system(scenario, settings, row.key) ||
+        (row.key.starts_with("job.") && scenarios::given_value(&root, "job") == nullptr) ||
+        std::ranges::any_of(stated, [&](const std::string& key) { return matches_any_pattern(row.unless, key); }))
+      continue;
+    const std::string value = row.derive != nullptr ? row.derive(resolved) : std::string(row.value);
+    if (value.empty()) continue;
+    defaults.push_back(fmt::format("{}={}", row.key, value));
+    scenarios::apply_override(resolved, defaults.back(), 1, none);
+  }
+  return defaults;
+}
+
+std::string own_value(const scenarios::Scenario& scenario, std::string_view key) {
+  const std::string value = ScenarioSettings(scenario).text(key);
+  return value.empty() ? std::string(row_of(key).if_unset) : fmt::format("{}={}", key, value);
+}
+
+}  // namespace wavetank::systems

@@ -1,0 +1,124 @@
+"""The defaults of `version: 2`, and the words of the real systems. Usage: versions_test.py BINARY CATALOGUE."""
+
+import json
+import re
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+sys.dont_write_bytecode = True
+from model_runs import FAILED, INVALID, PASSED, main  # noqa: E402
+
+JOB = """version: 2
+name: job
+system: flink
+cluster: {workers: 2}
+job:
+  sources: {events: {partitions: 2}}
+  operators: {count: {from: events, running_aggregate: {}}}
+  sinks: {out: {from: count}}
+engine: {checkpoint: 5s}
+workload: {rate: 10/s, duration: 90s}
+faults: [{at: 5s, crash: worker-1, for: 10s}]
+expect: {recovery_time: 2min}
+"""
+WINDOW = "job.operators.count={from: events, window: 10s}"
+
+
+class VersionCase(unittest.TestCase):
+    def setUp(self):
+        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        (self.folder / "job.yaml").write_text(JOB)
+
+    def wavetank(self, code, *arguments):
+        command = [Path(sys.argv[1]).resolve(), *arguments]
+        done = subprocess.run(command, cwd=self.folder, capture_output=True, text=True, check=False)
+        self.assertEqual(done.returncode, code, done.stdout + done.stderr)
+        return done.stdout + done.stderr
+
+    def results(self, code, *settings):
+        options = [f"--set={each}" for each in settings]
+        self.wavetank(code, "run", "job.yaml", "--seed=1", "--no-margins", "--no-remedies", "--json=o.json", *options)
+        return json.loads((self.folder / "o.json").read_text())
+
+    def gains(self, *settings):
+        """The overrides that `validate` lists for the job as a file of version 1."""
+        text = self.wavetank(PASSED, "validate", "job.yaml", "--set=version=1", *(f"--set={each}" for each in settings))
+        lines = text.partition("--set version=2:\n")[2].splitlines()
+        return dict(line.strip().split(": ") for line in lines if re.match(r"    [\w.]+: ", line))
+
+
+class Defaults(VersionCase):
+    def test_version_2_is_version_1_with_the_keys_that_validate_lists(self):
+        gains = self.gains()
+        self.assertEqual((gains["job.busy"], gains["cluster.replicas"], gains["scale"]), ("40%", "3", "auto"))
+        digest = self.results(PASSED)["runs"][0]["digest"]
+        self.assertNotEqual(self.results(PASSED, "version=1")["runs"][0]["digest"], digest)
+        # `job.busy` describes the cores that the file has, and not those of an override.
+        cores = gains.pop("cluster.workers.cores")
+        (self.folder / "job.yaml").write_text(JOB.replace("workers: 2", f"workers: {{count: 2, cores: {cores}}}"))
+        spelled = self.results(PASSED, "version=1", *(f"{key}={value}" for key, value in gains.items()))
+        self.assertEqual(spelled["runs"][0]["digest"], digest)
+
+    def test_a_default_is_named_as_an_assumption(self):
+        assumed = {each["key"]: each["value"] for each in self.results(PASSED)["scenarios"][0]["assumptions"]}
+        self.assertIn("40", assumed["job.busy"])
+        self.assertIn("cluster.replicas", assumed)
+
+    def test_a_default_gives_way_to_a_key_that_says_the_same(self):
+        self.assertNotIn("job.busy", self.gains("engine.costs.per_record=1ms"))
+        self.assertNotIn("cluster.object_store.per_client", self.gains("cluster.stores=1"))
+        self.assertNotIn("engine.transaction_timeout", self.gains("engine.checkpoint=20min"))
+
+    def test_replicas_follow_the_brokers(self):
+        self.assertEqual(self.gains("cluster.brokers=2")["cluster.replicas"], "2")
+        self.assertEqual(self.gains("workload.rate=500k/s")["cluster.brokers"], "10")
+
+    def test_keys_follow_the_state_of_a_running_aggregate(self):
+        self.assertEqual(self.gains("job.state=1GB")["workload.keys.count"], "2000000")
+        self.assertNotIn("workload.keys.count", self.gains("job.state=1GB", WINDOW))
+
+    def test_an_override_that_changes_the_assumed_load_is_named(self):
+        assumptions = self.results(PASSED, "workload.rate=15/s")["scenarios"][0]["assumptions"]
+        self.assertIn("and so 60% with these settings", assumptions[0]["description"])
+
+    def test_large_state_in_short_windows_is_named(self):
+        assumptions = self.results(PASSED, WINDOW, "job.state=1200MB", "faults=[]", "expect={}")["scenarios"][0]["assumptions"]
+        self.assertIn("of state every 10.0 s", " ".join(each["remark"] for each in assumptions))
+
+    def test_a_reproducer_repeats_its_run(self):
+        self.results(FAILED, "expect.recovery_time=1s")
+        self.assertIn("reproduced", self.wavetank(FAILED, "run", "wavetank-failures", "--no-remedies"))
+
+    def test_an_unknown_version_is_refused(self):
+        self.assertIn("versions 1 and 2", self.wavetank(INVALID, "validate", "job.yaml", "--set=version=3"))
+
+    def test_init_writes_the_newest_version(self):
+        self.wavetank(PASSED, "init", "new.yaml")
+        self.assertIn("\nversion: 2\n", (self.folder / "new.yaml").read_text())
+
+
+class RealWords(VersionCase):
+    def test_a_real_role_selects_the_nodes_of_the_model(self):
+        for real, own in ("taskmanager-1", "worker-1"), ("jobmanager", "coordinator-1"):
+            results = self.results(PASSED, f"faults=[{{at: 5s, pause: {real}, for: 1s}}]", "workload.duration=30s")
+            self.assertIn(own, results["runs"][0]["ledger"][0]["what"])
+
+    def test_at_least_once_is_a_guarantee(self):
+        plain = ("job.sinks.out.mode=plain", "workload.duration=60s")
+        self.results(PASSED, *plain, "expect.at_least_once=true")
+        self.results(FAILED, *plain, "expect.exactly_once=true")
+
+    def test_a_guarantee_as_the_mode_of_a_sink_gets_the_corrected_line(self):
+        text = self.wavetank(INVALID, "validate", "job.yaml", "--set=job.sinks.out.mode=at_least_once")
+        self.assertIn("write mode: plain", text)
+
+    def test_a_session_in_a_window_gets_the_corrected_line(self):
+        setting = "--set=job.operators.count={from: events, window: {session: 30s}}"
+        self.assertIn("session_window", self.wavetank(INVALID, "validate", "job.yaml", setting))
+
+
+if __name__ == "__main__":
+    main()
