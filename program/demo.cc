@@ -23,7 +23,7 @@ namespace wavetank::cli {
 namespace {
 
 scenarios::SuiteResult run_demo_scenario(const scenarios::Scenario& scenario) {
-  const scenarios::RunOptions run_options{.fault_free = scenarios::FaultFreeExtent::kWhole};
+  const scenarios::RunOptions run_options{.fault_free = scenarios::FaultFreeExtent::kWhole, .excuse_failures = true};
   const scenarios::SuiteOptions options{.jobs = processors(),
                                         .run_group = run_group_with(run_options),
                                         .seed_plans = {scenarios::default_seeds(scenario)}};

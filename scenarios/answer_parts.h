@@ -23,10 +23,12 @@ struct Subject {
   std::optional<Duration> latency_max_limit = {};
   std::optional<Duration> output_gap_limit = {};
   bool of_records = true;  ///< false: the system runs no stream job
+  /// The losses that its settings make certain, one sentence each: "High availability is off, so …".
+  std::vector<std::string> hazards = {};
 };
 BOOST_DESCRIBE_STRUCT(Subject, (),
                       (system, load, faults, guessed, unmeasured, latency_p50_limit, latency_p99_limit,
-                       latency_max_limit, output_gap_limit, of_records))
+                       latency_max_limit, output_gap_limit, of_records, hazards))
 
 /// The figures by which a remedy is judged. Counts are in real records.
 struct RemedyFigures {
@@ -65,7 +67,7 @@ struct Remedy {
   std::string price = {};                       ///< a noun phrase: "one more worker"
   Figure shortens = Figure::kNone;              ///< kNone: it addresses wrong results or a failing job
   Duration estimated_gain = {};                 ///< in that figure, from the phases of the run
-  std::optional<RemedyTrial> trial = {};        ///< only with `--remedies`
+  std::optional<RemedyTrial> trial = {};        ///< for a failing run, or with `--remedies`
   bool companion = false;  ///< it addresses a side effect of another remedy, so it may gain nothing alone
 };
 BOOST_DESCRIBE_STRUCT(Remedy, (),

@@ -151,11 +151,14 @@ struct ReachedDifference {
   std::string name;
   std::string text;       ///< also among the caveats
   bool accepted = false;  ///< by `expect.accept`
+  bool excuses = false;   ///< it may have caused a failure of the run, which therefore does not count
+  bool question = false;  ///< as DifferenceName::is_question
   friend bool operator==(const ReachedDifference&, const ReachedDifference&) = default;
 };
 
 /// Recovery times are comparable only between results with the same RunResult::recovery_rule.
 inline constexpr uint32_t kRecoveryRule = 2;
+inline constexpr uint32_t kSlowdownRule = 3;  ///< the same, but a slowdown counts by its delay
 
 struct RunResult {
   std::string scenario;  ///< its name
@@ -205,7 +208,7 @@ struct RunResult {
   /// The most input records that had arrived and were not yet read. None: not measured.
   std::optional<uint64_t> peak_lag = {};
   std::vector<TimeSpent> time_spent = {};  ///< the longest first
-  bool remedies_tried = false;             ///< `--remedies` has simulated this run's remedies, if it has any
+  bool remedies_tried = false;             ///< `--remedies` has simulated all of this run's remedies
   /// The rule by which `episodes` were measured, as kRecoveryRule. 0: a release up to 0.3 wrote the result.
   uint32_t recovery_rule = 0;
   /// How much later than without faults the results stayed after the last recovery. None: not noticeably.
@@ -460,7 +463,7 @@ BOOST_DESCRIBE_STRUCT(Takeover, (),
                       (node, began, detect, elect, take_over, outcome, of_broker, censored, kept_in_sync, role))
 BOOST_DESCRIBE_STRUCT(CopyResult, (),
                       (copy, nodes, input_records, output_records, checkpoints, restarts, unhealthy, consumer))
-BOOST_DESCRIBE_STRUCT(ReachedDifference, (), (name, text, accepted))
+BOOST_DESCRIBE_STRUCT(ReachedDifference, (), (name, text, accepted, excuses, question))
 BOOST_DESCRIBE_STRUCT(RunResult, (),
                       (scenario, path, seed, outcome, digest, payload_digest, virtual_time, wall_time, findings,
                        remedies, episodes, takeovers, ledger, anchors, timeline, story, progress, steps, chronicle,

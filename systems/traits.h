@@ -65,6 +65,7 @@ struct Model {
   std::vector<std::string> redeployed = {};
   /// As `--set` takes them. They make the restart of these nodes a new submission, which needs no failover.
   std::vector<std::string> redeploy_settings = {};
+  std::vector<std::string> hazards = {};  ///< as Subject::hazards
 };
 
 /// The `--set` options with which `compare --systems` runs a scenario on one system.

@@ -106,6 +106,10 @@ struct InvariantName {
 struct DifferenceName {
   std::string_view name;           ///< "classic-queue-sync"
   std::string_view sentence = {};  ///< when a run reaches it, and what the real system does
+  /// The real system may pass where the model fails, so `run` calls a failing run that reaches it inconclusive.
+  bool may_cause_failure = false;
+  /// It stands for a fact that the scenario does not state. A run's text for it is the question, with the key to set.
+  bool is_question = false;
 };
 
 /// A system that scenarios can choose with `system: NAME`. Make one with system_kind().

@@ -9,7 +9,8 @@ namespace wavetank::scenarios {
 
 /// Moves the caveats of `result.details` to `result.caveats`, and lists in `result.differences` those that can change a
 /// verdict. The result must have its recoveries and its consumer's view. A name that the scenario's SystemKind does not
-/// declare fails a CHECK.
-void classify_caveats(const Scenario& scenario, const Convergence& convergence, RunResult& result);
+/// declare fails a CHECK. With `excuse`, it also waives the violations that an unaccepted difference may have caused,
+/// unless the scenario expects a violation or reproduces one.
+void classify_caveats(const Scenario& scenario, const Convergence& convergence, RunResult& result, bool excuse = false);
 
 }  // namespace wavetank::scenarios

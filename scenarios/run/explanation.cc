@@ -47,7 +47,6 @@ void advise(const Scenario& scenario, bool all_remedies, RunResult& result) {
 }
 
 void advise_after_trials(const Scenario& scenario, RunResult& result) {
-  result.remedies_tried = true;
   sort_remedies(result, result.remedies);
   for (Finding* const finding : advise_best_remedy(result)) add_real_keys(scenario, *finding);
 }

@@ -39,6 +39,7 @@ struct RunOptions {
   FaultFreeExtent fault_free = FaultFreeExtent::kWhole;
   bool from_start = false;    ///< never fork a simulation: the fault-free run and every run with faults start at time 0
   bool all_remedies = false;  ///< also list the remedies that are estimated to save little
+  bool excuse_failures = false;  ///< waive the violations that a difference from the real system may have caused
 };
 
 /// Runs `scenario`, whose workload files have been checked, and judges it. Never fails: what goes wrong is a finding.

@@ -108,11 +108,19 @@ void add_unaccepted(const ScenarioResult& scenario, const std::vector<const RunR
                     std::vector<std::string>& doubts) {
   for (const ReachedDifference& difference : scenario.differences) {
     if (difference.accepted) continue;
+    if (difference.question) {
+      doubts.push_back(difference.text);
+      continue;
+    }
     const DoubtedRuns doubted = runs_where(runs, [&](const RunResult& run) {
       return std::ranges::count(run.differences, difference.name, &ReachedDifference::name) != 0;
     });
-    doubts.push_back(fmt::format("{}{}: {} To accept this difference, set `expect: {{accept: [{}]}}`.",
-                                 kDifferenceDoubt, doubted.where(), difference.text, difference.name));
+    const auto excuses = [&](const ReachedDifference& each) { return each.name == difference.name && each.excuses; };
+    const bool failed =
+        std::ranges::any_of(runs, [&](const RunResult* run) { return std::ranges::any_of(run->differences, excuses); });
+    doubts.push_back(fmt::format("{}{}: {} {}To accept this difference, set `expect: {{accept: [{}]}}`.",
+                                 kDifferenceDoubt, doubted.where(), difference.text,
+                                 failed ? "The model fails, perhaps only for this reason. " : "", difference.name));
   }
 }
 

@@ -144,7 +144,9 @@ class MarginSearch {
       asked.automatic_seeds = result_.automatic_seeds;
       return asked;
     };
-    const RunOne run_one = [](const Scenario& scenario, uint64_t seed) { return run(scenario, seed, {}); };
+    const RunOne run_one = [](const Scenario& scenario, uint64_t seed) {
+      return run(scenario, seed, {.excuse_failures = true});
+    };
     const std::vector<Scenario> only{loaded};
     SuiteObserver silent;
     SuiteResult trial = run_suite(only, same, run_one, silent);

@@ -9,6 +9,7 @@
 #include <string>
 #include <utility>
 
+#include "env/text.h"
 #include "scenarios/adviser.h"
 #include "scenarios/cycle_extension.h"
 #include "scenarios/run/phased_faults.h"
@@ -56,7 +57,7 @@ OwnDeploy own_deploy_of(const Scenario& job) {
       return found == fault.arguments.end() || found->values.empty() ? std::string() : found->values.front();
     };
     const std::string nodes = argument("nodes");
-    if (nodes.find("worker") == std::string::npos && nodes.find("owner-of(") == std::string::npos) continue;
+    if (!mentions_any(lower_case(nodes), {"worker", "taskmanager", "executor", "supervisor", "owner-of("})) continue;
     deploy.loses_disks |= fault.kind == "replace";
     if (fault.kind != "rolling_deploy") continue;
     deploy.loses_disks = argument("disk") == "lose";

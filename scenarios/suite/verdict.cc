@@ -98,6 +98,15 @@ bool has_understated_recovery(const RunResult* run) {
   return std::ranges::any_of(run->episodes, &faults::Episode::understated);
 }
 
+/// Whether a difference may have caused each recovery that exceeds `limit`.
+bool are_excused_beyond(Duration limit, const Runs& runs) {
+  return std::ranges::all_of(runs, [&](const RunResult* run) {
+    const bool within =
+        longest_recovery(*run) <= limit && std::ranges::none_of(run->episodes, &faults::Episode::censored);
+    return within || std::ranges::any_of(run->differences, &ReachedDifference::excuses);
+  });
+}
+
 /// A quantile is not judged on a sample that nobody chose for it, unless that sample decides it or exceeds the limit.
 std::vector<LimitVerdict> judge_limits(const ScenarioResult& asked, const RecoverySample& sample, const Runs& runs) {
   const uint64_t have =
@@ -109,6 +118,11 @@ std::vector<LimitVerdict> judge_limits(const ScenarioResult& asked, const Recove
     if (std::ranges::any_of(runs, has_understated_recovery)) {
       verdict.verdict = LimitVerdict::Kind::kInconclusive;
       verdict.summary = "cannot be judged, because a recovery is only a lower bound";
+      continue;
+    }
+    if (verdict.verdict == LimitVerdict::Kind::kViolated && are_excused_beyond(one.limit, runs)) {
+      verdict.verdict = LimitVerdict::Kind::kInconclusive;
+      verdict.summary = "exceeds its limit, perhaps only because of a difference from the real system";
       continue;
     }
     const bool lacks_seeds =

@@ -240,7 +240,7 @@ bool run_next_phases(std::vector<PhaseSearch>& searches, const SuiteOptions& opt
   }
   if (moved.empty()) return false;
   const RunOne run_one = [](const Scenario& scenario, uint64_t seed) {
-    return run(scenario, seed, {.fault_free = FaultFreeExtent::kUntilRecovered});
+    return run(scenario, seed, {.fault_free = FaultFreeExtent::kUntilRecovered, .excuse_failures = true});
   };
   PhaseProgress ticks(progress);
   SuiteResult trials = run_suite(moved, further, run_one, ticks);

@@ -13,21 +13,27 @@ inline constexpr DifferenceName kFlinkAdaptiveSlotTimeout{
     "resource-wait-timeout is raised."};
 inline constexpr DifferenceName kFlinkCrashDetection{
     "flink-crash-detection",
-    "The job used up its restarts after a crash that Flink notices only through heartbeats, and a worker was back "
-    "within the heartbeat timeout. Or its restart delay began at such a crash, and so earlier than Flink's."};
+    "No run reaches this, because the model notices a crash when Flink does. Scenarios may still accept it."};
+inline constexpr DifferenceName kFlinkExternalMetadata{
+    "flink-external-metadata",
+    "The only coordinator lost its disk, and the job with it. With high availability, Flink keeps the job's metadata "
+    "outside the JobManager.",
+    true};
 inline constexpr DifferenceName kFlinkHangTimeouts{
-    "flink-hang-timeouts", "The job restarted because a deployment or a commit hung. Flink keeps waiting."};
+    "flink-hang-timeouts", "The job restarted because a deployment or a commit hung. Flink keeps waiting.", true};
 inline constexpr DifferenceName kFlinkHeartbeatPhase{
     "flink-heartbeat-phase",
     "No run reaches this, because the seed chooses the moment of the heartbeats. Scenarios may still accept it."};
 inline constexpr DifferenceName kFlinkHighAvailability{
-    "flink-high-availability",
-    "The job survived the loss of its only coordinator. Accept this if your cluster has high availability enabled."};
+    .name = "flink-high-availability",
+    .sentence = "The only coordinator failed, and the scenario does not set flink_high_availability.",
+    .is_question = true};
 inline constexpr DifferenceName kFlinkInFlightRestore{
     "flink-in-flight-restore",
     "Checkpoints resumed at once after a restore of in-flight data. Flink first processes that data."};
 inline constexpr DifferenceName kFlinkInlineState{
-    "flink-inline-state", "A restore could not read the snapshot store. Flink keeps small state in the JobManager."};
+    "flink-inline-state", "A restore could not read the snapshot store. Flink keeps small state in the JobManager.",
+    true};
 inline constexpr DifferenceName kFlinkLeaderElection{"flink-leader-election",
                                                      "A coordinator failed over, or was paused beyond its lease. "
                                                      "Flink's lease can tolerate the first and restart the job "
@@ -35,11 +41,16 @@ inline constexpr DifferenceName kFlinkLeaderElection{"flink-leader-election",
 inline constexpr DifferenceName kFlinkNetworkBuffers{"flink-network-buffers",
                                                      "A barrier waited behind full buffers, of which Flink has another "
                                                      "number. Set engine.channel.credits to 2 + 8 / the "
-                                                     "channels of an input."};
+                                                     "channels of an input.",
+                                                     true};
 inline constexpr DifferenceName kFlinkOvertakingWatermarks{
     "flink-overtaking-watermarks",
     "A job with windows restored an at-least-once checkpoint, and an upsert sink or an expected count would show the "
     "partial result that Flink can then emit."};
+inline constexpr DifferenceName kFlinkPodCheckpoints{
+    "flink-pod-checkpoints",
+    "A checkpoint was restored although flink_checkpoints_in_pod is set. Flink can restore only state that is small "
+    "enough for the checkpoint's metadata, or whose pod has survived."};
 inline constexpr DifferenceName kFlinkProducerBlock{
     "flink-producer-block",
     "A transactional sink waited for its brokers for about a minute or more. Flink's fails after max.block.ms."};
@@ -74,8 +85,8 @@ inline constexpr DifferenceName kFlinkSavepointStop{
 inline constexpr DifferenceName kFlinkSharedFiles{
     "flink-shared-files",
     "A job was restored although a store had lost files of its incremental checkpoints. Flink may still need them."};
-inline constexpr DifferenceName kFlinkSourceRetries{"flink-source-retries",
-                                                    "A source task failed. Flink's KafkaSource retries indefinitely."};
+inline constexpr DifferenceName kFlinkSourceRetries{
+    "flink-source-retries", "A source task failed. Flink's KafkaSource retries indefinitely.", true};
 inline constexpr DifferenceName kFlinkStateTtl{
     "flink-state-ttl",
     "A job with a `ttl` or `within` was restored, and the scenario expects a number of results. Accept this if your "
@@ -110,6 +121,7 @@ inline constexpr DifferenceName kRocksDbCache{
 
 inline constexpr std::array kDifferenceNames{kFlinkAdaptiveSlotTimeout,
                                              kFlinkCrashDetection,
+                                             kFlinkExternalMetadata,
                                              kFlinkHangTimeouts,
                                              kFlinkHeartbeatPhase,
                                              kFlinkHighAvailability,
@@ -118,6 +130,7 @@ inline constexpr std::array kDifferenceNames{kFlinkAdaptiveSlotTimeout,
                                              kFlinkLeaderElection,
                                              kFlinkNetworkBuffers,
                                              kFlinkOvertakingWatermarks,
+                                             kFlinkPodCheckpoints,
                                              kFlinkProducerBlock,
                                              kFlinkProducerPool,
                                              kFlinkRegionDeployment,

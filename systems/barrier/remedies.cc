@@ -28,6 +28,7 @@ class BarrierRemedies {
         machines_(pipeline::machines_of(list.settings().scenario())) {}
 
   void propose() {
+    high_availability();
     unaligned_checkpoints();
     incremental_checkpoints();
     spare_workers();
@@ -42,6 +43,27 @@ class BarrierRemedies {
   }
 
  private:
+  void high_availability() {
+    const scenarios::Scenario& scenario = list_.settings().scenario();
+    const auto blames_it = [](const Finding& finding) { return finding.setting == "flink_high_availability"; };
+    if (std::ranges::none_of(run_.findings, blames_it)) return;
+    list_.add_urgent({.purpose = "keep the job when its JobManager fails",
+                      .change = "enable high availability",
+                      .settings = {"flink_high_availability=enabled"},
+                      .configuration = {systems::real_line(scenario, "high-availability.type", "kubernetes"),
+                                        "# Also set high-availability.storageDir to a folder in shared storage."},
+                      .id = "high-availability",
+                      .price = "a folder for the job's metadata, and access to Kubernetes or ZooKeeper"},
+                     {});
+  }
+
+  /// The service that was unavailable while the job restarted in vain; "" if there is none.
+  std::string_view awaited_service() const {
+    if (list_.worker_loss() != nullptr || episode_.phases.restart <= config_.restart.initial * 2) return {};
+    if (list_.hit("store")) return "the checkpoint storage";
+    return list_.hit("broker") ? "the brokers" : "";
+  }
+
   void attribute_outage() {
     const systems::ScenarioSettings& settings = list_.settings();
     const faults::LedgerEntry* const loss = list_.worker_loss();
@@ -56,6 +78,11 @@ class BarrierRemedies {
       if (machines_.coordinators == 1) list_.attribute(Phase::kDetect, "the time until the coordinator was back");
       list_.attribute_to_timer(Phase::kRestart, "engine.failover.lease",
                                "a failover after a shorter pause of the leader");
+      return;
+    }
+    if (const std::string_view service = awaited_service(); !service.empty()) {
+      for (const Phase phase : {Phase::kDetect, Phase::kRestart})
+        list_.attribute(phase, fmt::format("the wait for {}", service));
       return;
     }
     if (loss != nullptr) list_.attribute(Phase::kDetect, heartbeat);
@@ -284,7 +311,7 @@ class BarrierRemedies {
     const Duration saved =
         std::min(episode_.phases.restart, (config_.restart.initial - kShortDelay) * episode_.attempts);
     // With a limit on attempts, a shorter delay can exhaust them before the fault is over.
-    if (saved <= 0_s || config_.restart.attempts != 0) return;
+    if (saved <= 0_s || config_.restart.attempts != 0 || !awaited_service().empty()) return;
     const bool waits = episode_.phases.wait_for_slots >= scenarios::kNotableGain;
     // Until the lost worker is noticed, a shorter delay only adds restarts. It then saves half a delay on average.
     const Duration useful = restarts_on_lost_worker(config_, episode_) ? saved / episode_.attempts / 2 : saved;

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <typeinfo>
 
+#include "systems/barrier/difference_names.h"
 #include "systems/barrier/system.h"
 
 namespace wavetank::barrier {
@@ -17,6 +18,13 @@ Duration default_converge_within(const engine::CheckpointConfig& checkpoint) {
   const Duration usual = scenarios::Expectations().converge_within;
   const Duration between = std::min(std::max(checkpoint.interval, checkpoint.min_pause), Duration{INT64_MAX / 8});
   return 2 * between < usual ? usual : usual + 3 * between;
+}
+
+bool lacks_high_availability(const scenarios::Scenario& scenario) {
+  return pipeline::engine_of(scenario).models_flink() &&
+         pipeline::pipeline_of(scenario).flink_high_availability == "disabled" &&
+         std::ranges::count(scenario.expect.accept, kFlinkHighAvailability.name) == 0 &&
+         std::ranges::count(scenario.ruled_out, kFlinkHighAvailability.name) == 0;
 }
 
 }  // namespace wavetank::barrier

@@ -14,4 +14,8 @@ bool is_barrier(const scenarios::Scenario& scenario);
 /// The default of `expect.converge_within`. Convergence needs two checkpoints, so it grows with long intervals.
 Duration default_converge_within(const engine::CheckpointConfig& checkpoint);
 
+/// Whether the job is lost with its coordinator. A scenario that accepts or rules out `flink-high-availability` says
+/// that it is not.
+bool lacks_high_availability(const scenarios::Scenario& scenario);
+
 }  // namespace wavetank::barrier

@@ -39,7 +39,7 @@ cluster:
 
 job:
   # state: 200GB    # the size of a full checkpoint
-  # busy: 40%       # of the busiest task
+  # busy: 40%       # of the busiest task; this is the default
   sources:
     orders: {partitions: 4, out_of_order: 500ms}    # the watermark lags event time by 500 ms
   operators:

@@ -6,6 +6,7 @@
 #include "systems/advice/setting_effects.h"
 #include "systems/advice/settings.h"
 #include "systems/barrier/search/job_generator.h"
+#include "systems/barrier/spec.h"
 #include "systems/keys/rows.h"
 #include "systems/pipeline/machines.h"
 
@@ -61,6 +62,10 @@ void refine_model(const systems::ScenarioSettings& settings, systems::Model& mod
   model.redeployed = {"coordinators", "workers"};
   model.redeploy_settings = {"flink_high_availability=enabled", "engine.failover.lease=0s",
                              "engine.slots.provider=on_demand"};
+  if (lacks_high_availability(settings.scenario()))
+    model.hazards.emplace_back("High availability is off, so the job is lost with its JobManager.");
+  if (spec.flink_checkpoints_in_pod)
+    model.hazards.emplace_back("The checkpoints are on an `emptyDir`, so they are lost with their pod.");
   model.deciding_keys.front().assumed = "Flink has no default";
   if (config.protocol == "unaligned") model.unmeasured.emplace_back("unaligned checkpoints");
   if (config.local_recovery) model.unmeasured.emplace_back("local recovery");
@@ -244,14 +249,16 @@ const systems::Traits& system_traits() {
           {{.model = "flink-2",
             .version = "Flink 2.0.2",
             .situations =
-                "16 worker kills, 2 worker pauses, 5 job outcomes, 20 drawn plans, 7 worker partitions, 3 delays",
+                "16 worker kills, 2 worker pauses, 5 job outcomes, 20 drawn plans, 7 worker partitions, 3 delays, "
+                "16 usual failures",
             .fitted = "start-up times, the stall per checkpoint",
             .not_compared =
-                "JobManager failures, disk faults, rescaling, unaligned checkpoints, delays between workers; "
+                "JobManager failovers, disk faults, rescaling, unaligned checkpoints, delays between workers; "
                 "broker faults only in single plans",
             // A duplicate needs no measurement, because TCP discards it.
-            .measured = "kill:worker pause:worker stop:worker replace:worker partition:worker delay:node "
-                        "duplicate:node"},
+            .measured =
+                "kill:worker pause:worker power_off:worker stop:worker replace:worker partition:worker delay:node "
+                "duplicate:node"},
            {.model = "flink-1.12",
             .version = "Flink 1.12",
             .situations = "24 published worker kills",

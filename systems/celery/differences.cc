@@ -25,7 +25,8 @@ constexpr DifferenceName kSqsRejection{
     "sqs-rejection", "A rejected task left the queue. SQS delivers it again after the visibility timeout."};
 constexpr DifferenceName kSqsStorage{"sqs-storage",
                                      "Tasks were lost or repeated after a fault damaged the disk of SQS. The real "
-                                     "service is replicated, and survives that."};
+                                     "service is replicated, and survives that.",
+                                     true};
 constexpr DifferenceName kSilentConnection{
     "silent-connection",
     "A client gave up a connection to Redis or SQS after a heartbeat timeout. These have no heartbeats: a real client "

@@ -11,7 +11,8 @@ namespace {
 
 constexpr DifferenceName kAutoRecovery{
     "bookkeeper-autorecovery",
-    "Messages were lost after several bookies were. BookKeeper's AutoRecovery can copy them between the failures."};
+    "Messages were lost after several bookies were. BookKeeper's AutoRecovery can copy them between the failures.",
+    true};
 constexpr DifferenceName kBookieRestart{
     "bookie-restart",
     "A bookie restarted a second after a disk error. A real one exits or becomes read-only, and an exited one returns "

@@ -48,7 +48,8 @@ constexpr DifferenceName kSparkSilentWorker{
     "The driver waited for a silent executor. A standalone master reports a lost machine sooner."};
 constexpr DifferenceName kSparkStoreRepair{"spark-store-repair",
                                            "The query failed after stores had lost their copies of the checkpoint. "
-                                           "HDFS and object stores restore lost copies."};
+                                           "HDFS and object stores restore lost copies.",
+                                           true};
 constexpr DifferenceName kSparkTwoDrivers{
     "spark-two-drivers", "Two drivers ran at once, and the stores rejected the older one. Spark has no such fencing."};
 constexpr DifferenceName kSparkUnsteadyBatches{

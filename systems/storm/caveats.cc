@@ -31,7 +31,7 @@ constexpr DifferenceName kStormLoadAwareShuffle{
     "storm-load-aware-shuffle", "A slow worker got its full share of tuples. Storm's shuffle grouping sends it fewer."};
 constexpr DifferenceName kStormNimbusQuorum{
     "storm-nimbus-quorum",
-    "A lost worker waited for a majority of the Nimbus nodes. Storm needs only one Nimbus, and ZooKeeper."};
+    "A lost worker waited for a majority of the Nimbus nodes. Storm needs only one Nimbus, and ZooKeeper.", true};
 constexpr DifferenceName kStormRedisOutage{"storm-redis-outage",
                                            "A stateful bolt waited for Redis. In Storm, its worker exits."};
 constexpr DifferenceName kStormRedisPersistence{

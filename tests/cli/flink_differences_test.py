@@ -44,9 +44,11 @@ class Failures(unittest.TestCase):
         self.assertIn("snapshot upload", retried["consumer"]["longest_gap"]["cause"])
 
     def test_fixed_restarts_allow_one_attempt_by_default(self):
-        fault, fixed = "kill: owner-of(in), permanent: true", "engine.restart.strategy=fixed"
-        self.assertIn("convergence", violated(run(fault, fixed)))
-        self.assertEqual(violated(run(fault, fixed, "engine.restart.attempts=0")), [])
+        crash, fixed = "kill: owner-of(in), for: 5s", "engine.restart.strategy=fixed"
+        twice = f"faults=[{{at: 20s, {crash}}}, {{at: 70s, {crash}}}]"
+        self.assertEqual(violated(run(crash, fixed)), [])
+        self.assertIn("convergence", violated(run("", fixed, twice)))
+        self.assertEqual(violated(run("", fixed, twice, "engine.restart.attempts=0")), [])
 
 
 class Caveats(unittest.TestCase):

@@ -4,7 +4,7 @@
 `flink-high-availability`, `flink-table-read` and `load-balancer-state` are tested with their features.
 """
 
-from model_runs import ModelCase, main
+from model_runs import PASSED, ModelCase, main
 
 COPY = "job: {sources: {in: {partitions: 1}}, sinks: {out: {from: in, partitions: 1}}}\n"
 REGIONS = "job: {sources: {in: {partitions: 2}}, sinks: {out: {from: in, partitions: 2}}}\n"
@@ -68,14 +68,10 @@ class Restores(ModelCase):
 
 
 class Workers(ModelCase):
-    def test_crash_detection(self):
-        self.reaches("flink-crash-detection", flink(COPY, "at: 10s, kill: owner-of(in), restart_after: 5s"),
-                     "engine.restart={strategy: fixed, attempts: 1, scope: job}")
-
-    def test_a_restart_delay_that_began_before_flink_would_notice_the_crash(self):
-        self.reaches_gap("flink-crash-detection", 5000,
-                         flink(COPY, "at: 10s, kill: owner-of(in), restart_after: 5s", duration="80s"),
-                         "engine.restart={strategy: fixed, initial: 30s, scope: job}", unless="faults=[]")
+    def test_a_crash_without_peers_is_noticed_as_late_as_in_flink_and_so_reaches_no_difference(self):
+        run = self.expect(PASSED, flink(COPY, "at: 10s, kill: owner-of(in), restart_after: 5s"),
+                          "engine.restart={strategy: fixed, attempts: 1, scope: job}")
+        self.assertGreaterEqual(run.result["episodes"][0]["phases"]["detect_ns"], 10**10)
 
     def test_sampled_cost(self):
         text = flink(COPY, "at: 10s, kill: owner-of(in), restart_after: 5s", duration="80s")

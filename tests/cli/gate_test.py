@@ -161,8 +161,8 @@ class Reach(Importing):
         self.imported("flink", config, settings=["workload.rate=2/s"])
         self.assertEqual(self.counted(loss, code=PASSED), set())
         self.imported("flink", config.replace("kubernetes", "none"), settings=["workload.rate=2/s"])
-        self.assertEqual(self.counted(loss), {"flink-high-availability"})
-        self.assertIn("High availability is off", " ".join(self.output.split()))
+        self.assertEqual(self.counted(loss, code=FAILED), set())
+        self.assertIn("the job is lost", " ".join(self.output.split()))
 
     def test_a_fixed_resource_id_rules_out_its_difference(self):
         recoveries = []

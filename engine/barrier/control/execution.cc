@@ -401,6 +401,18 @@ Execution::Actions Execution::worker_lost(NodeId node, Time now) {
   return actions;
 }
 
+Execution::Actions Execution::worker_unreachable(NodeId node, Time now) {
+  const auto connects_worker = [&](const ChannelPlan& channel) {
+    return (tasks_[channel.from_task - 1].node == node) != (tasks_[channel.to_task - 1].node == node);
+  };
+  // RegionRestarts makes this decision for each region.
+  const bool by_region = restarts_by_region(config_) && plan_.regions > 1 && !whole_job_;
+  if (config_.models_flink() && phase_ == Phase::kRunning && !by_region &&
+      std::ranges::none_of(plan_.channels, connects_worker))
+    return {};
+  return worker_lost(node, now);
+}
+
 Execution::Actions Execution::stop(Duration pause, Time now) {
   pause_ = pause;
   if (!config_.scheduler.adapts()) backoff_.forget();

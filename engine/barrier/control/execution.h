@@ -161,8 +161,9 @@ class Execution {
   Actions cancelled(uint32_t attempt, NodeId node, Time now);
   /// The life of the worker that was counted on is over, and so is whatever ran in it.
   Actions worker_lost(NodeId node, Time now);
-  /// Its process is dead: what ran there has failed. But it still has its slots.
-  Actions worker_unreachable(NodeId node, Time now) { return worker_lost(node, now); }
+  /// Its process is dead, but it still has its slots. Under Flink, only a peer of its tasks on another worker notices
+  /// that before the heartbeats fail.
+  Actions worker_unreachable(NodeId node, Time now);
   /// Ends the attempt for a change of parallelism, which is no failure. The next one begins `pause` later.
   Actions stop(Duration pause, Time now);
   /// The plan has changed between two attempts.

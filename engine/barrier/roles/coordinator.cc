@@ -94,7 +94,11 @@ void Coordinator::lead() {
   if (state.finished) report(events::JobFinished{});
   const bool failed = state.given_up != FailureReason::kNone;
   if (failed) tell_failure();
-  if (state.has_job && !state.finished && !failed) {
+  const bool has_open_job = state.has_job && !state.finished && !failed;
+  if (has_open_job && state.attempt != 0 && !options_.high_availability) {
+    report(events::JobFailing{0, static_cast<int64_t>(FailureReason::kCoordinator)});
+    give_up_job(FailureReason::kCoordinator, catalogue_->newest());
+  } else if (has_open_job) {
     const bool several = !options_.layout.coordinators.empty();
     const bool takeover = several && config_.failover.takeover && !rescale_record().stopping;
     if (state.attempt != 0 && !takeover)

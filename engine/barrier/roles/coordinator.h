@@ -30,6 +30,7 @@ struct CoordinatorOptions {
   Layout layout;
   std::vector<PlanVariant> variants = {};  ///< empty unless the job can rescale
   bool fixed_worker_ids = false;  ///< Flink's taskmanager.resource-id: a new process replaces the old one at once
+  bool high_availability = true;  ///< false: a new leader does not recover the job
 };
 
 /// Who is there decides the roster, what runs the execution, what is taken the checkpoints, what is kept the catalogue.

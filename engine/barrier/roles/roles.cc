@@ -58,12 +58,13 @@ void Console::receive(Address from, Message message) {
 }  // namespace
 
 std::unique_ptr<Actor> make_coordinator(const EngineConfig& config, const Layout& layout,
-                                        std::vector<PlanVariant> variants, bool fixed_worker_ids) {
+                                        std::vector<PlanVariant> variants, ClusterSetUp set_up) {
   std::unique_ptr<Journal> journal;
   if (!layout.coordinators.empty())
     journal = std::make_unique<ReplicatedJournal>(layout.coordinators, config.consensus);
   return behind_checksums(std::make_unique<Coordinator>(
-      CoordinatorOptions{config, layout, std::move(variants), fixed_worker_ids}, std::move(journal)));
+      CoordinatorOptions{config, layout, std::move(variants), set_up.fixed_worker_ids, set_up.high_availability},
+      std::move(journal)));
 }
 
 std::unique_ptr<Actor> make_worker(uint32_t slots, const EngineConfig& config, const Layout& layout, Lineage* lineage,

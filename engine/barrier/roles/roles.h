@@ -16,9 +16,15 @@
 
 namespace wavetank::engine::barrier {
 
+/// The parts of a Flink cluster's set-up that its coordinator depends on.
+struct ClusterSetUp {
+  bool fixed_worker_ids = false;  ///< Flink's taskmanager.resource-id: a new process replaces the old one at once
+  bool high_availability = true;  ///< false: a new leader does not recover the job
+};
+
 /// `variants` are the plans of a job that can rescale.
 std::unique_ptr<Actor> make_coordinator(const EngineConfig& config, const Layout& layout,
-                                        std::vector<PlanVariant> variants = {}, bool fixed_worker_ids = false);
+                                        std::vector<PlanVariant> variants = {}, ClusterSetUp set_up = {});
 /// `config` outlives the worker. `lineage`, if given, is told of suspect records by the worker's tasks; it outlives the
 /// worker, as `input_topics` does.
 std::unique_ptr<Actor> make_worker(uint32_t slots, const EngineConfig& config, const Layout& layout,

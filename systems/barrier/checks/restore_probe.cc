@@ -41,6 +41,8 @@ RestoreEvidence try_out(const scenarios::Scenario& scenario, const pipeline::Dep
   // Whatever the scenario asks of its own run, a restore duplicates what the job's sinks and checkpoints allow.
   if (pipeline::claimed_guarantee(scenario) != oracle::Guarantee::kExactlyOnce)
     pipeline::expected_output(doubling).guarantee = "auto";
+  // A test restore is like a submission from the checkpoint, which needs no high availability.
+  pipeline::pipeline_of(doubling).flink_high_availability = "enabled";
   // The copy's coordinator first waits until the lease of the original one has expired.
   doubling.expect.converge_within += table_read_time(scenario) + pipeline::engine_of(scenario).failover.lease;
   RunContext context(doubling, seed, {.disks = std::move(disks)}, original);

@@ -84,6 +84,9 @@ void BarrierSystem::relax(scenarios::Scenario& scenario) {
   if (pipeline::engine_of(scenario).restart.strategy == "none")
     pipeline::engine_of(scenario).restart.strategy = "exponential";
   for (pipeline::RescaleStep& step : pipeline::pipeline_of(scenario).rescale) step.attempts = 0;
+  if (std::string& high_availability = pipeline::pipeline_of(scenario).flink_high_availability;
+      high_availability == "disabled")
+    high_availability = "enabled";
   // So would a disk be filled for good, that is large enough only as long as consumers keep up.
   if (pipeline::engine_of(scenario).retention.bounded()) scenario.cluster.disk.capacity = {};
   if (!scenario.faults.faults.empty()) scenario.expect.recovery_time.calm = calm_recovery_limit(scenario);

@@ -45,6 +45,14 @@ uint32_t most_channels(const engine::JobSpec& job) {
   return most;
 }
 
+bool names_one_coordinator(const faults::Fault& fault) {
+  const auto nodes = std::ranges::find(fault.arguments, "nodes", &Setting::key);
+  if (nodes == fault.arguments.end() || nodes->values.size() != 1) return false;
+  const std::string& name = nodes->values.front();
+  return (name.starts_with("coordinator-") || name.starts_with("jobmanager-")) &&
+         name.find_first_of("*,") == std::string::npos;
+}
+
 }  // namespace
 
 std::vector<scenarios::Problem> fault_lints(const scenarios::Scenario& scenario) {
@@ -70,6 +78,10 @@ std::vector<scenarios::Problem> fault_lints(const scenarios::Scenario& scenario)
                       "frames and acknowledgements in bundles",
                       fault.id, pipeline::engine_of(scenario).channel.shared_from),
           "add channel.bundle to the fault's type, or raise engine.channel.shared_from");
+    if (pipeline::engine_of(scenario).models_flink() && pipeline::machines_of(scenario).coordinators > 1 &&
+        names_one_coordinator(fault))
+      advice.at_fault(i, fmt::format("fault {} may hit a standby coordinator, and then nothing fails over", fault.id),
+                      "to test a failover, select `leader-of(coordinators)`");
     advice.check_fault(i);
     // By then a checkpoint holds all that came.
     const bool late = end && fault.trigger.kind == faults::Trigger::Kind::kTime &&

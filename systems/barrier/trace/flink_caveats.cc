@@ -7,11 +7,11 @@
 #include <set>
 #include <utility>
 
-#include "engine/barrier/control/region_events.h"
 #include "engine/barrier/roles/unaligned_events.h"
 #include "engine/events/events.h"
 #include "engine/operators/log_source.h"
 #include "systems/barrier/difference_names.h"
+#include "systems/barrier/spec.h"
 #include "systems/barrier/text/lints.h"
 #include "systems/barrier/trace/flink_network.h"
 #include "systems/barrier/trace/sampled_cost.h"
@@ -29,8 +29,6 @@ constexpr Duration kBrokerExpiryCheckInterval = 10_s;
 constexpr Duration kLongestBrokerFailover = 39_s;
 /// The default of max.block.ms, less the time that a returning broker needs to lead again.
 constexpr Duration kBlockingBrokerOutage = 50_s;
-/// Flink's default, which is too short to hide the time in which heartbeats fail.
-constexpr Duration kDefaultRestartDelay = 1_s;
 
 /// What happened in a run, as far as a difference from Flink depends on it.
 struct Exposure {
@@ -41,7 +39,6 @@ struct Exposure {
   Time first_failover = Time::never();
   bool in_flight_restored = false;
   bool worker_replaced = false;   ///< a restarted worker registered before its old process was declared dead
-  bool isolated_crash = false;    ///< the job failed for a lost worker whose tasks had no peers on other workers
   bool long_transaction = false;  ///< one was committed after more than a broker allows by default
   bool marginal_expiry = false;   ///< a commit was refused so soon after the timeout that Kafka might accept it
   bool early_slot_wait = false;   ///< during a standalone cluster's start-up time
@@ -56,7 +53,7 @@ struct Exposure {
 class ExposureScan {
  public:
   ExposureScan(const engine::EngineConfig& config, const engine::Plan& plan)
-      : config_(config), plan_(plan), task_nodes_(plan.tasks.size() + 1, kNoNode) {}
+      : config_(config), task_nodes_(plan.tasks.size() + 1, kNoNode) {}
 
   void observe(const Event& event) {
     using engine::EventKind;
@@ -67,7 +64,7 @@ class ExposureScan {
         task_nodes_.at(static_cast<size_t>(engine::task_of(event))) = event.node;
         break;
       case EventKind::kJobFailing:
-        job_failing(engine::read<events::JobFailing>(event), event.at, engine::barrier::is_regional(event));
+        job_failing(engine::read<events::JobFailing>(event), event.at);
         break;
       case EventKind::kLogTrimmed:
         exposure_.trimmed = true;
@@ -108,18 +105,13 @@ class ExposureScan {
   const Exposure& exposure() const { return exposure_; }
 
  private:
-  void job_failing(const engine::events::JobFailing& failing, Time at, bool regional) {
+  void job_failing(const engine::events::JobFailing& failing, Time at) {
     const auto reason = static_cast<engine::FailureReason>(failing.reason);
     exposure_.failures.insert(reason);
     exposure_.last_failure = reason;
     ++exposure_.failure_count;
     if (reason == engine::FailureReason::kCoordinator)
       exposure_.first_failover = std::min(exposure_.first_failover, at);
-    if (reason != engine::FailureReason::kWorkerLost || failing.task == 0 || regional) return;
-    const NodeId node = task_nodes_.at(static_cast<size_t>(failing.task));
-    exposure_.isolated_crash |= std::ranges::none_of(plan_.channels, [&](const engine::ChannelPlan& channel) {
-      return (task_nodes_[channel.from_task] == node) != (task_nodes_[channel.to_task] == node);
-    });
   }
 
   /// The age of the transaction that `event` ends; zero if a restored sink only repeats its commit.
@@ -131,7 +123,6 @@ class ExposureScan {
   }
 
   const engine::EngineConfig& config_;
-  const engine::Plan& plan_;
   Exposure exposure_;
   std::vector<NodeId> task_nodes_;  ///< by task number
   engine::events::WorkerLost replaced_;
@@ -184,17 +175,6 @@ Duration longest_broker_outage(const FinishedRun& run, size_t count) {
   return longest;
 }
 
-/// Whether a worker that had been down was up again by `deadline`.
-bool worker_returned(const FinishedRun& run, Time deadline) {
-  std::set<NodeId> down;
-  for (const faults::NodeMark& mark : run.history.node_marks()) {
-    if (mark.at > deadline || !run.node_names.at(mark.node).starts_with("worker")) continue;
-    if (mark.state == NodeState::kDown) down.insert(mark.node);
-    if (mark.state == NodeState::kUp && down.contains(mark.node)) return true;
-  }
-  return false;
-}
-
 /// With `offset_reset: none`, Flink's source fails on deleted input too.
 bool refuses_offset_reset(const scenarios::Scenario& scenario) {
   return std::ranges::any_of(pipeline::job_of(scenario).vertices, [](const engine::VertexSpec& vertex) {
@@ -237,11 +217,6 @@ class FlinkCaveats {
 
   void add_workers() {
     const engine::HeartbeatConfig& heartbeat = config_.heartbeat;
-    if (met_.isolated_crash && config_.restart.attempts > 0)
-      add(kFlinkCrashDetection,
-          "A crashed worker's tasks had no peers on other workers. Flink notices such a crash only through heartbeats, "
-          "so it fails later and spends fewer restart attempts.",
-          met_.job_failed != Time::never() && worker_returned(run_, met_.job_failed + heartbeat.timeout));
     if (met_.in_flight_restored)
       add_timing(kFlinkInFlightRestore,
                  "The job restored in-flight data, and checkpoints resumed at once. Flink triggers none until its "
@@ -250,11 +225,6 @@ class FlinkCaveats {
     const Duration detection = heartbeat.rpc_failures == 0
                                    ? heartbeat.timeout
                                    : std::min(heartbeat.timeout, heartbeat.interval * heartbeat.rpc_failures);
-    if (met_.isolated_crash && config_.restart.initial > kDefaultRestartDelay)
-      add_timing(kFlinkCrashDetection,
-                 "The restart delay began as soon as a worker crashed. Its tasks had no peers on other workers, so "
-                 "Flink's delay begins only when the heartbeats fail.",
-                 {.slower = std::min(detection, config_.restart.initial)});
     if (met_.worker_replaced)
       add_timing(
           kFlinkWorkerReplacement,
@@ -274,15 +244,21 @@ class FlinkCaveats {
 
   void add_coordinators() {
     const bool single = pipeline::machines_of(scenario_).coordinators == 1;
-    const bool failover = met_.failed_for(Reason::kCoordinator);
+    const bool failover = met_.failed_for(Reason::kCoordinator) && !lacks_high_availability(scenario_);
     const std::string& high_availability = pipeline::pipeline_of(scenario_).flink_high_availability;
     if (failover && (high_availability == "disabled" || (single && high_availability == "unknown")))
       add(kFlinkHighAvailability,
-          high_availability == "disabled"
-              ? "High availability is off, so Flink loses the job with its JobManager; the model recovered it. Set "
-                "high-availability.type."
-              : "The job survived the loss of its only coordinator. Flink does so only with high availability enabled.",
+          "Does the cluster have high availability? Set `flink_high_availability` to `enabled` or `disabled`.",
           met_.job_failed == Time::never());
+    const auto replaces_coordinator = [](const faults::LedgerEntry& fault) {
+      return fault.kind == "replace" && std::ranges::count(fault.roles, "coordinator") != 0;
+    };
+    if (single && !run_.finished && !lacks_high_availability(scenario_) &&
+        std::ranges::any_of(run_.ledger, replaces_coordinator))
+      add(kFlinkExternalMetadata,
+          "The only coordinator was replaced, and the model keeps the job's metadata on its disk. With high "
+          "availability, Flink keeps it elsewhere, so use `crash` for a new JobManager.",
+          true);
     if (failover)
       add_timing(kFlinkLeaderElection,
                  "ZooKeeper and Kubernetes leader election are not simulated. Every leader change cost the full "

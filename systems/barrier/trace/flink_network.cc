@@ -94,6 +94,21 @@ bool has_other_calls(const scenarios::Scenario& scenario, const faults::LedgerEn
           pipeline::pipeline_of(scenario).flink_high_availability != "disabled");
 }
 
+/// By how much the recovery from `fault` can grow before it is the run's longest. A limit on the output concerns other
+/// figures, so there is no such lead then.
+Duration lead_over_longest(const scenarios::Scenario& scenario, const FinishedRun& run,
+                           const faults::LedgerEntry& fault) {
+  const pipeline::ExpectedOutput& expect = pipeline::expected_output(scenario);
+  if (expect.output_gap || expect.latency != faults::LatencyLimits{}) return 0_s;
+  Duration longest;
+  Duration own = fault.ended ? fault.end - fault.start : 0_s;
+  for (const faults::Episode& episode : run.episodes) {
+    longest = std::max(longest, episode.total());
+    if (std::ranges::count(episode.faults, fault.id) != 0) own = std::max(own, episode.total());
+  }
+  return std::max(longest - own, 0_s);
+}
+
 }  // namespace
 
 NetworkExposure network_exposure(const scenarios::Scenario& scenario, const FinishedRun& run) {
@@ -111,8 +126,8 @@ NetworkExposure network_exposure(const scenarios::Scenario& scenario, const Fini
       const Interval stalled{fault.start, fault.ended ? fault.end + stall : Time::never()};
       const bool restarted = history.failed_in(stalled);
       // New tasks open new connections.
-      exposure.late_resumption =
-          std::max(exposure.late_resumption, restarted ? std::min(stall, kLongestKafkaReconnect) : stall);
+      const Duration later = restarted ? std::min(stall, kLongestKafkaReconnect) : stall;
+      exposure.late_resumption = std::max(exposure.late_resumption, later - lead_over_longest(scenario, run, fault));
       const bool outlasts = !fault.ended || length + stall >= tolerated_stall(pipeline::engine_of(scenario));
       may_restart = history.slow_step_in(stalled) ||
                     (!restarted && !fault.idle && (outlasts || has_other_calls(scenario, fault)));

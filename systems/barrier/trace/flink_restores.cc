@@ -127,6 +127,12 @@ void add_restore_caveats(const scenarios::Scenario& scenario, const FinishedRun&
                          "A restored task refused late records at once. Flink does not restore watermarks, so it "
                          "accepts such records, and a window fires a second time with only them.",
                          counted || limits_late || std::ranges::any_of(job.vertices, is_upsert_sink), details);
+  if (restores.any && pipeline::pipeline_of(scenario).flink_checkpoints_in_pod)
+    pipeline::add_caveat(
+        kFlinkPodCheckpoints,
+        "The model restored a checkpoint, but yours are on an emptyDir. A new pod cannot read them, so "
+        "Flink's restore fails unless the state is tiny. Keep checkpoints in an object store.",
+        true, details);
   if (restores.any && counted && std::ranges::any_of(job.vertices, has_state_ttl))
     pipeline::add_caveat(kFlinkStateTtl,
                          "State with a `ttl` or `within` expired in event time. Flink's state TTL is in processing "

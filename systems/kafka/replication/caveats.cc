@@ -29,7 +29,8 @@ constexpr DifferenceName kKafkaSharedConnection{
     "Some partitions waited for a lost follower while others continued. Kafka's producer shares one connection to a "
     "leader between them, so they all wait."};
 constexpr DifferenceName kKafkaLostPacket{
-    "kafka-lost-packet", "A fault dropped messages, and records were lost with acks=0. TCP would have retransmitted."};
+    "kafka-lost-packet", "A fault dropped messages, and records were lost with acks=0. TCP would have retransmitted.",
+    true};
 constexpr DifferenceName kKafkaOffsetBeyondEnd{
     "kafka-offset-beyond-end",
     "A consumer started at an offset that the partition had lost, and continued at the end. Kafka's consumer follows "

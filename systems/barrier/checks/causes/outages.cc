@@ -31,7 +31,7 @@ struct OutageSymptoms {
   bool sink_failed_after_abort = false;  ///< in any attempt
   bool trimmed = false;
   FailureReason last_failure = FailureReason::kNone;  ///< since the last completed checkpoint
-  bool out_of_restarts = false;
+  FailureReason gave_up_for = FailureReason::kNone;
   uint64_t restarts = 0;
 
   /// The longest time from the trigger of one checkpoint until the next one completed.
@@ -82,8 +82,7 @@ struct OutageSymptoms {
         ++restarts;
         break;
       case engine::EventKind::kJobFailed:
-        out_of_restarts =
-            engine::read<engine::events::JobFailed>(event).reason == static_cast<int64_t>(FailureReason::kNoRestart);
+        gave_up_for = static_cast<FailureReason>(engine::read<engine::events::JobFailed>(event).reason);
         break;
       default:
         break;
@@ -103,6 +102,17 @@ class OutageDiagnosis {
  public:
   OutageDiagnosis(const JudgedRun& run, Blame& blame)
       : run_(run), config_(pipeline::engine_of(run.scenario)), blame_(blame), symptoms_(run.context.history) {}
+
+  /// The job's own event proves this cause.
+  void high_availability() {
+    if (symptoms_.gave_up_for != FailureReason::kCoordinator) return;
+    blame_.assign_outage(
+        {.setting = "flink_high_availability",
+         .value = "enabled",
+         .reason = "Without high availability, a new JobManager knows neither the job nor its checkpoints.",
+         .symptom = "the job is lost",
+         .note = "In Flink, this is high-availability.type."});
+  }
 
   void checkpoint_timeout() {
     const Duration timeout = config_.checkpoint.timeout;
@@ -182,7 +192,7 @@ class OutageDiagnosis {
   }
 
   void restart_attempts() {
-    if (!symptoms_.out_of_restarts || !stuck()) return;
+    if (symptoms_.gave_up_for != FailureReason::kNoRestart || !stuck()) return;
     const bool disabled = config_.restart.strategy == "none";
     scenarios::Scenario changed = run_.scenario;
     pipeline::engine_of(changed).restart.attempts = 0;
@@ -240,6 +250,7 @@ class OutageDiagnosis {
 void blame_outage(const JudgedRun& run, Blame& blame) {
   OutageDiagnosis diagnosis(run, blame);
   // Exhausted restart attempts come last: each of the other causes can exhaust them.
+  diagnosis.high_availability();
   diagnosis.checkpoint_timeout();
   diagnosis.transaction_timeout();
   diagnosis.retention();
