@@ -151,6 +151,7 @@ struct Request {
   std::vector<uint64_t> seeds = {1};           ///< run and replay, from here on
   bool seeds_given = false;
   bool remedies = false;                   ///< run: simulate each remedy
+  bool failure_remedies = true;            ///< run: simulate the best few remedies of each failing scenario
   bool anchored = false;                   ///< run: faults of kept failures at their anchors
   bool usual_failures = false;             ///< run: in place of the scenarios' own faults
   std::vector<std::string> only_failures;  ///< of the usual ones, by id; empty: all

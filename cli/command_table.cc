@@ -47,8 +47,11 @@ void describe_run(CLI::App& run, Request& request, OptionTexts& texts) {
       ->allow_extra_args(false);
   run.add_flag("--anchored", request.anchored,
                "For reproducers: time each fault from the engine event it followed, not by the clock");
-  run.add_flag("--remedies", request.remedies,
-               "Repeat the worst run of each scenario with each remedy, and rank the remedies by what they gain");
+  run.add_flag("--remedies", request.remedies, "Simulate and rank more remedies, also for scenarios that pass");
+  run.add_flag_callback(
+         "--no-remedies", [&request] { request.failure_remedies = false; },
+         "Do not simulate the remedies of failing scenarios")
+      ->excludes("--remedies");
   run.add_flag_callback(
       "--margins", [&request] { request.margins = Margins::kConfirmed; },
       "Simulate up to which CPU load each scenario meets its time limits, also for a large job, a suite or a gate");

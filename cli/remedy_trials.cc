@@ -9,10 +9,12 @@
 #include "reports/answer.h"
 #include "reports/drops.h"
 #include "reports/key_figures.h"
+#include "reports/remedy_text.h"
 #include "reports/words.h"
 #include "scenarios/remedies.h"
 #include "scenarios/run/explanation.h"
 #include "scenarios/text/reader.h"
+#include "scenarios/text/scale_extension.h"
 #include "scenarios/time_limits.h"
 
 namespace wavetank::cli {
@@ -22,6 +24,9 @@ using scenarios::Remedy;
 using scenarios::RemedyFigures;
 using scenarios::RunResult;
 using scenarios::Scenario;
+
+/// Trials that nobody asked for are announced only if each is estimated to take longer.
+constexpr double kSilentTrialSeconds = 3;
 
 RemedyFigures remedy_figures(const RunResult& run) {
   const Accounting accounting = reports::accounting_of(run);
@@ -104,8 +109,9 @@ bool try_each(const Scenario& scenario, const scenarios::SuiteOptions& options, 
     tried.push_back(&remedy);
   }
   if (variants.empty()) return true;
-  fmt::print(stderr, "simulating {} {} for {}\n", variants.size(), variants.size() == 1 ? "remedy" : "remedies",
-             reports::printable(scenario.name));
+  if (run.remedies_tried || scenarios::run_cost_of(scenario).cpu_seconds > kSilentTrialSeconds)
+    fmt::print(stderr, "simulating {} {} for {}\n", variants.size(), variants.size() == 1 ? "remedy" : "remedies",
+               reports::printable(scenario.name));
   scenarios::SuiteObserver silent;
   const scenarios::SuiteResult trials = scenarios::run_suite(variants,
                                                              {.seeds = {run.seed},
@@ -119,12 +125,17 @@ bool try_each(const Scenario& scenario, const scenarios::SuiteOptions& options, 
   return true;
 }
 
-/// Null if `scenario` has no such run.
-RunResult* run_to_improve(const Scenario& scenario, scenarios::SuiteResult& suite) {
-  for (const reports::ScenarioFigures& one : reports::worst_first(suite))
-    if (one.scenario->name == scenario.name && one.scenario->path == scenario.path && !one.runs.empty())
-      return &suite.runs[static_cast<size_t>(reports::worst_run(suite, one) - suite.runs.data())];
-  return nullptr;
+/// Each of `scenarios` that has a run, with the run that a report would quote.
+std::vector<std::pair<const Scenario*, RunResult*>> runs_to_improve(const std::vector<Scenario>& scenarios,
+                                                                    scenarios::SuiteResult& suite) {
+  const std::vector<reports::ScenarioFigures> all = reports::worst_first(suite);
+  std::vector<std::pair<const Scenario*, RunResult*>> runs;
+  for (const Scenario& scenario : scenarios)
+    for (const reports::ScenarioFigures& one : all)
+      if (one.scenario->name == scenario.name && one.scenario->path == scenario.path && !one.runs.empty())
+        runs.emplace_back(&scenario,
+                          &suite.runs[static_cast<size_t>(reports::worst_run(suite, one) - suite.runs.data())]);
+  return runs;
 }
 
 }  // namespace
@@ -132,16 +143,26 @@ RunResult* run_to_improve(const Scenario& scenario, scenarios::SuiteResult& suit
 void try_remedies(const std::vector<Scenario>& scenarios, const scenarios::SuiteOptions& options,
                   const scenarios::RunOne& run_one, scenarios::SuiteResult& suite) {
   std::vector<const RunResult*> improved;
-  for (const Scenario& scenario : scenarios) {
-    RunResult* const run = suite.interrupted ? nullptr : run_to_improve(scenario, suite);
-    if (run == nullptr) continue;
-    suite.interrupted = !try_each(scenario, options, run_one, *run);
+  for (const auto& [scenario, run] : runs_to_improve(scenarios, suite)) {
     if (suite.interrupted) break;
-    scenarios::advise_after_trials(scenario, *run);
+    run->remedies_tried = true;
+    suite.interrupted = !try_each(*scenario, options, run_one, *run);
+    run->remedies_tried = !suite.interrupted;
+    if (suite.interrupted) break;
+    scenarios::advise_after_trials(*scenario, *run);
     improved.push_back(run);
   }
   for (RunResult& run : suite.runs)
     if (std::ranges::count(improved, &run) == 0) scenarios::drop_small_remedies(run);
+}
+
+void try_remedies_of_failures(const std::vector<Scenario>& scenarios, const scenarios::SuiteOptions& options,
+                              const scenarios::RunOne& run_one, scenarios::SuiteResult& suite) {
+  for (const auto& [scenario, run] : runs_to_improve(scenarios, suite)) {
+    if (suite.interrupted || !reports::needs_remedy(suite, *run)) continue;
+    suite.interrupted = !try_each(*scenario, options, run_one, *run);
+    if (!suite.interrupted) scenarios::advise_after_trials(*scenario, *run);
+  }
 }
 
 }  // namespace wavetank::cli

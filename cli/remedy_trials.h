@@ -1,4 +1,4 @@
-// `run --remedies`: simulating each remedy of a run, to rank them by what they really gain.
+// Simulating the remedies of a run, to rank them by what they really gain.
 #pragma once
 
 #include <vector>
@@ -13,5 +13,9 @@ namespace wavetank::cli {
 /// Changes no verdict. `options` are those of the suite.
 void try_remedies(const std::vector<scenarios::Scenario>& scenarios, const scenarios::SuiteOptions& options,
                   const scenarios::RunOne& run_one, scenarios::SuiteResult& suite);
+
+/// The same for the runs that fail, which have only their best few remedies.
+void try_remedies_of_failures(const std::vector<scenarios::Scenario>& scenarios, const scenarios::SuiteOptions& options,
+                              const scenarios::RunOne& run_one, scenarios::SuiteResult& suite);
 
 }  // namespace wavetank::cli

@@ -99,6 +99,12 @@ void add_margins(const Request& request, const Plan& plan, const scenarios::Suit
   scenarios::find_margins(plan.scenarios, options, margins, suite);
 }
 
+/// A trial must show that the violation is gone, and not that it is excused.
+scenarios::RunOne remedy_runs(scenarios::RunOptions options) {
+  options.excuse_failures = false;
+  return run_one_with(options);
+}
+
 }  // namespace
 
 int run_scenarios(const Request& request) {
@@ -132,7 +138,8 @@ int run_scenarios(const Request& request) {
       .fault_free =
           request.usual_failures ? scenarios::FaultFreeExtent::kUntilRecovered : scenarios::FaultFreeExtent::kWhole,
       .from_start = request.from_start,
-      .all_remedies = request.remedies};
+      .all_remedies = request.remedies,
+      .excuse_failures = true};
   FailureShrinker shrinker(request, run_options, stop);
   if (const std::string complaint = shrinker.understand(); !complaint.empty())
     return usage_failure("--shrink: {}", complaint);
@@ -174,7 +181,7 @@ int run_scenarios(const Request& request) {
   suite.date = date_of_run();
   watcher.clear();
   const bool run_files_written = run_files.commit(suite.interrupted);
-  if (request.remedies) try_remedies(plan.scenarios, options, run_one_with(run_options), suite);
+  if (request.remedies) try_remedies(plan.scenarios, options, remedy_runs(run_options), suite);
   const bool shrunk = !request.shrink.wanted || suite.interrupted || shrink_failing(plan, shrinker, suite);
 
   watcher.end();
@@ -182,6 +189,9 @@ int run_scenarios(const Request& request) {
   if (*baseline || wants_document(request, "json")) record_gated_settings(plan.scenarios, suite);
   std::optional<reports::Comparison> comparison;
   if (*baseline) comparison = compare_and_try(**baseline, suite, options, request.report.noise_floor);
+  // The remedy for a regression is to undo it.
+  if (!request.remedies && request.failure_remedies && (!comparison || comparison->regressed == 0))
+    try_remedies_of_failures(plan.scenarios, options, remedy_runs(run_options), suite);
   const reports::Contents contents{suite, comparison ? &*comparison : nullptr};
   const bool one_result = alone && suite.planned == 1 && suite.runs.size() == 1;
   const reports::ShownContents shown(contents);

@@ -98,16 +98,18 @@ std::string which_run(const SuiteResult& suite, const RunResult& run, const Scen
   return fmt::format("With seed {} ({} of {} fail), ", run.seed, scenario.failing, counted(scenario.runs, "run"));
 }
 
-void add_advice(const RunResult& run, Opening& opening) {
-  for (const std::string& sentence : {time_spent_sentence(run), remedy_answer(run)})
+void add_advice(const SuiteResult& suite, const RunResult& run, Opening& opening) {
+  for (const std::string& sentence : {time_spent_sentence(run), shows_remedy(suite, run) ? remedy_answer(run) : ""})
     if (!sentence.empty()) opening.sentences.push_back(sentence);
 }
 
 Opening opening_of_usual_failures(const SuiteResult& suite, const ScenarioResult& quoted) {
   Opening opening;
-  for (const FailureTable& table : failure_tables(suite))
+  for (const FailureTable& table : failure_tables(suite)) {
+    opening.sentences.insert(opening.sentences.end(), table.hazards.begin(), table.hazards.end());
     for (std::string& sentence : failure_sentences(suite, table)) opening.sentences.push_back(std::move(sentence));
-  if (suite.scenarios.size() == 1) add_advice(*quoted_run(suite), opening);
+  }
+  if (suite.scenarios.size() == 1) add_advice(suite, *quoted_run(suite), opening);
   if (std::string basis = basis_note(quoted.subject); !basis.empty()) opening.footnotes.push_back(std::move(basis));
   return opening;
 }
@@ -247,7 +249,7 @@ Opening opening_of(const SuiteResult& suite) {
   opening.sentences.push_back(std::move(cost));
   if (run->stays_slower_by) opening.sentences.push_back(stays_slower_sentence(*run));
   if (!scenario.phases_tried.empty()) opening.footnotes.insert(opening.footnotes.begin(), scenario.phases_tried);
-  add_advice(*run, opening);
+  add_advice(suite, *run, opening);
   return opening;
 }
 

@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "env/escape.h"
+#include "reports/answer.h"
 #include "reports/ink.h"
 #include "reports/words.h"
 #include "reports/wrapped.h"
@@ -58,7 +59,29 @@ std::string trial_text(const Remedy& remedy) {
   return text;
 }
 
+/// " The job waited 5 min for fault F1 to end."; "" unless that wait is most of the longest recovery.
+std::string awaited_fault_sentence(const scenarios::RunResult& run) {
+  const faults::Episode* const episode = slowest_episode(run);
+  if (episode == nullptr || episode->censored || episode->slowdown) return {};
+  for (const faults::LedgerEntry& fault : run.ledger)
+    if (std::ranges::count(episode->faults, fault.id) != 0 && fault.end <= episode->ended &&
+        (fault.end - std::max(fault.start, episode->began)) * 2 > episode->total())
+      return fmt::format(" The job waited {} for fault {} to end.", for_people(fault.end - fault.start), fault.id);
+  return {};
+}
+
 }  // namespace
+
+bool needs_remedy(const scenarios::SuiteResult& suite, const scenarios::RunResult& run) {
+  const scenarios::ScenarioResult* const scenario = scenario_of(suite, run);
+  return failing(suite, run) || (scenario != nullptr && scenario->failed_over_suite);
+}
+
+bool shows_remedy(const scenarios::SuiteResult& suite, const scenarios::RunResult& run) {
+  return run.remedies_tried || needs_remedy(suite, run);
+}
+
+bool has_tried_remedy(const scenarios::RunResult& run) { return std::ranges::any_of(run.remedies, was_tried); }
 
 const Remedy* best_remedy(const scenarios::RunResult& run) {
   return !run.remedies.empty() && scenarios::is_worth_advising(run.remedies.front()) ? &run.remedies.front() : nullptr;
@@ -83,8 +106,10 @@ std::string time_spent_sentence(const scenarios::RunResult& run) {
 std::string remedy_answer(const scenarios::RunResult& run) {
   const Remedy* const remedy = best_remedy(run);
   if (remedy == nullptr) {
-    if (std::ranges::any_of(run.remedies, was_tried)) return "None of the simulated remedies helps.";
-    return run.remedies_tried ? "Wavetank has no remedy to simulate for this run." : "";
+    const std::string wait = awaited_fault_sentence(run);
+    if (has_tried_remedy(run)) return "None of the simulated remedies helps." + wait;
+    if (run.remedies_tried) return "Wavetank has no remedy to simulate for this run." + wait;
+    return wait.empty() ? "" : "No setting is known to help." + wait;
   }
   if (remedy->shortens == Remedy::Figure::kNone) return remedy_sentence(*remedy);
   if (!was_tried(*remedy)) return remedy_sentence(*remedy) + " `--remedies` measures whether that helps.";

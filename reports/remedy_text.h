@@ -8,6 +8,12 @@
 
 namespace wavetank::reports {
 
+/// Whether `run`, or its scenario at another phase or over all runs, fails. Otherwise only `--remedies` shows a remedy.
+bool needs_remedy(const scenarios::SuiteResult& suite, const scenarios::RunResult& run);
+bool shows_remedy(const scenarios::SuiteResult& suite, const scenarios::RunResult& run);
+/// Whether any remedy of `run` was simulated.
+bool has_tried_remedy(const scenarios::RunResult& run);
+
 /// The remedy that an answer names. Null if there is none, or if trials have shown that none helps.
 const scenarios::Remedy* best_remedy(const scenarios::RunResult& run);
 

@@ -20,11 +20,13 @@
 #include "reports/recovery_parts.h"
 #include "reports/remedy_text.h"
 #include "reports/shrunk_text.h"
+#include "reports/slowdown_text.h"
 #include "reports/summary.h"
 #include "reports/verdict.h"
 #include "reports/without_effect.h"
 #include "reports/words.h"
 #include "reports/wrapped.h"
+#include "scenarios/remedies.h"
 #include "scenarios/time_limits.h"
 
 namespace wavetank::reports {
@@ -177,8 +179,10 @@ class ShortAnswer {
     const std::vector<std::string> violated = scenarios::violated_by(run_, scenario_.expected_violations);
     const faults::Episode* const episode = slowest_episode(run_);
     if (episode != nullptr && episode->censored && episode->outlasted_input)
-      return "the job caught up only because the input ended. A longer `workload.duration` shows whether and when it "
-             "would recover under load.";
+      return fmt::format(
+          "the job caught up only because the input ended.{} A longer `workload.duration` shows whether and when it "
+          "would recover under load.",
+          run_.time_spent.empty() ? "" : " The recovery spent " + time_spent_clause(run_) + ".");
     if (run_.consumer && std::ranges::count(violated, "recovery-time") == 0) {
       const faults::OutputGap& gap = run_.consumer->longest_gap;
       if (!gap.cause.empty() && (std::ranges::count(violated, "output-gap") != 0 || gap.censored || episode == nullptr))
@@ -187,6 +191,7 @@ class ShortAnswer {
         return fmt::format("while the slowest result waited, {}.", run_.consumer->latency.cause);
     }
     if (std::string restart = violated.empty() ? longest_restart() : ""; !restart.empty()) return restart;
+    if (episode != nullptr && episode->slowdown) return slowdown_explanation(*episode);
     const std::string phases = time_spent_clause(run_);
     if (phases.empty() || episode == nullptr) return {};
     const bool ambiguous = scenario_.faults.size() > 1 && !episode->faults.empty();
@@ -218,17 +223,20 @@ class ShortAnswer {
     if (run_.remedies_tried)
       return labelled_prose("Remedy:", remedy_answer(run_)) + remedies_text(run_.remedies, options_.width());
     const scenarios::Remedy* const best = best_remedy(run_);
-    if (best == nullptr) return labelled_prose("Remedy:", advice());
+    if (!needs_remedy(suite_, run_)) return {};
+    if (best == nullptr) {
+      const bool only_slow = wrong_behaviour() == nullptr && !remedy_answer(run_).empty();
+      return labelled_prose("Remedy:", only_slow ? remedy_answer(run_) : advice());
+    }
     const bool explained = wrong_behaviour() == nullptr && !time_explanation().empty();
     std::string text = explained ? "" : labelled_prose("Why:", advice());
-    text +=
-        labelled_prose("Remedy:", remedy_sentence(*best) + (best->price.empty() ? "" : " " + gain_and_price(*best)));
+    const std::string worth = gain_and_price(*best);
+    text += labelled_prose("Remedy:", remedy_sentence(*best) + (worth.empty() ? "" : " " + worth));
     for (const std::string& line : best->configuration) text += labelled_code("", line);
     if (!best->settings.empty()) text += labelled_code("Try:", set_options(*best));
     // A failure can need several changes, such as one against losses and one against duplicates.
-    const auto others = static_cast<uint64_t>(run_.remedies.size() - 1);
-    if (others > 0 && failing(suite_, run_))
-      text += labelled_prose("", fmt::format("--verbose lists {} more.", others));
+    const auto others = std::ranges::count_if(run_.remedies, scenarios::is_worth_advising) - 1;
+    if (others > 0) text += labelled_prose("", fmt::format("--verbose lists {} more.", others));
     return text;
   }
 

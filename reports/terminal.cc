@@ -301,7 +301,7 @@ std::string render_suite(const Contents& contents, const TerminalOptions& option
   }
   if (const RunResult* const run = quoted_run(suite)) {
     text.insert(0, opening_text(opening_of(suite), options.width()) + "\n");
-    if (suite.scenarios.size() == 1 && !run->remedies.empty())
+    if (suite.scenarios.size() == 1 && !run->remedies.empty() && (options.verbose || shows_remedy(suite, *run)))
       text += "\n" + remedies_text(run->remedies, options.width());
   }
   // Whoever compares with a baseline reads a log, whose first sentence should be the verdict.

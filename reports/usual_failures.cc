@@ -36,6 +36,15 @@ std::vector<const scenarios::RunResult*> runs_of_failure(const scenarios::SuiteR
   return runs;
 }
 
+/// ": the job is lost; set …" for a job that does not recover because of a setting; otherwise "".
+std::string diagnosis_of(std::string_view invariant, const std::vector<const scenarios::RunResult*>& runs) {
+  for (const scenarios::RunResult* run : runs)
+    for (const Finding& finding : run->findings)
+      if (invariant == "convergence" && finding.invariant == invariant && !finding.setting.empty())
+        return ": " + finding.summary;
+  return {};
+}
+
 /// The harm of the run that has the most kinds of it, or else the slowest; then what the columns do not show.
 std::vector<std::string> failure_notes(const scenarios::ScenarioResult& scenario,
                                        const std::vector<const scenarios::RunResult*>& runs) {
@@ -49,8 +58,8 @@ std::vector<std::string> failure_notes(const scenarios::ScenarioResult& scenario
   }));
   for (const scenarios::InvariantTally& tally : scenario.invariants)
     if (tally.violated > 0)
-      notes.push_back(
-          fmt::format("fails `{}` in {} of {}", tally.invariant, tally.violated, counted(runs.size(), "run")));
+      notes.push_back(fmt::format("fails `{}` in {} of {}{}", tally.invariant, tally.violated,
+                                  counted(runs.size(), "run"), diagnosis_of(tally.invariant, runs)));
   for (const scenarios::RunResult* run : runs)
     if (scenarios::has_no_result(run->outcome))
       notes.push_back(fmt::format("seed {} has no result: {}", run->seed, first_line(run->trouble)));
@@ -60,7 +69,7 @@ std::vector<std::string> failure_notes(const scenarios::ScenarioResult& scenario
       notes.push_back("the real system may get another verdict: " + difference.text);
   notes.insert(notes.end(), scenario.reasons.begin(), scenario.reasons.end());
   for (const scenarios::RunResult* run : runs)
-    if (run->remedies_tried && !run->remedies.empty()) notes.push_back(remedy_answer(*run));
+    if (has_tried_remedy(*run) || (run->remedies_tried && !run->remedies.empty())) notes.push_back(remedy_answer(*run));
   return notes;
 }
 
@@ -139,6 +148,8 @@ std::vector<FailureTable> failure_tables(const scenarios::SuiteResult& suite) {
     if (!scenario.usual_failure) continue;
     auto table = std::ranges::find(tables, scenario.usual_failure->job, &FailureTable::job);
     if (table == tables.end()) table = tables.insert(table, {scenario.usual_failure->job});
+    for (const std::string& hazard : scenario.subject.hazards)
+      if (std::ranges::count(table->hazards, hazard) == 0) table->hazards.push_back(hazard);
     table->failures.push_back(failure_row(suite, scenario, *scenario.usual_failure));
   }
   for (FailureTable& table : tables) std::ranges::stable_sort(table.failures, std::greater(), failure_severity);
@@ -173,8 +184,8 @@ std::vector<std::string> failure_sentences(const scenarios::SuiteResult& suite, 
   const FailureRow& slowest = *std::ranges::max_element(
       table.failures, {}, [](const FailureRow& row) { return row.recovery_time ? row.recovery_time->worst : 0_s; });
   if (const std::optional<FailureFigure>& time = slowest.recovery_time; time && time->worst > 0_s)
-    sentences.push_back(fmt::format("The longest recovery, after the {}, took {}{}.", slowest.title,
-                                    time->worst_censored ? "at least " : "", for_people(time->worst)));
+    sentences.push_back(fmt::format("The longest recovery, after the {}, {} {}.", slowest.title,
+                                    time->worst_censored ? "had not ended after" : "took", for_people(time->worst)));
   return sentences;
 }
 

@@ -40,13 +40,14 @@ struct FailureRow {
 struct FailureTable {
   std::string job;
   std::vector<FailureRow> failures = {};  ///< those that did not pass first, then by their longest figure
+  std::vector<std::string> hazards = {};  ///< what the job's settings alone prove, one sentence each
 };
 
 BOOST_DESCRIBE_STRUCT(FailureFigure, (), (typical, worst, typical_censored, worst_censored, limit))
 BOOST_DESCRIBE_STRUCT(FailureRow, (),
                       (id, title, scenario, conclusion, runs, recovery_time, output_gap, max_latency, notes,
                        description))
-BOOST_DESCRIBE_STRUCT(FailureTable, (), (job, failures))
+BOOST_DESCRIBE_STRUCT(FailureTable, (), (job, failures, hazards))
 
 /// One table for each job; none for any other suite.
 std::vector<FailureTable> failure_tables(const scenarios::SuiteResult& suite);

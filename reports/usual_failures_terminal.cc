@@ -14,7 +14,7 @@
 namespace wavetank::reports {
 namespace {
 
-constexpr size_t kFigureWidth = 12;
+constexpr size_t kFigureWidth = 13;
 
 std::string failure_mark(const FailureRow& row, const Ink& ink) {
   using enum scenarios::ScenarioResult::Conclusion;

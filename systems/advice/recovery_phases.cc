@@ -20,13 +20,16 @@ PhaseTimes phase_times(const scenarios::RunResult& run, const faults::Episode& e
                               : 0_s;
   const bool outlasted = last != nullptr && last->end <= episode.ended;
   const std::string length = outlasted ? fmt::format("the length of fault {}", last->id) : "";
+  const char* const during_fault = episode.slowdown ? "under the slowdown"
+                                   : outlasted      ? "waiting for the fault to end"
+                                                    : "failing over";
   return {{{"detecting the failure", phases.detect},
            {"electing a leader", phases.elect},
            {"restarting", phases.restart},
            {"waiting for a worker", phases.wait_for_slots, length},
            {"restoring state", phases.restore},
            {"replaying input", phases.replay},
-           {outlasted ? "waiting for the fault to end" : "failing over", active},
+           {during_fault, active},
            {"catching up", behind - active},
            {"waiting for a commit", episode.without_commit}}};
 }

@@ -71,10 +71,11 @@ void RemedyList::attribute_to_timer(Phase phase, std::string_view key, std::stri
   if (!is_long(phase) ||
       std::ranges::any_of(entries_, [&](const Entry& entry) { return scenarios::changes_key(entry.remedy, key); }))
     return;
-  halve(add({}, {.purpose = "spend less time " + phases_[static_cast<size_t>(phase)].activity,
-                 .change = fmt::format("lower `{}` to {}", key, format_option(time / 2)),
-                 .id = fmt::format("halve-{}", key),
-                 .price = std::move(price)}),
+  halve(add(resuming_earlier(std::min(length_of(phase), time) / 2),
+            {.purpose = "spend less time " + phases_[static_cast<size_t>(phase)].activity,
+             .change = fmt::format("lower `{}` to {}", key, format_option(time / 2)),
+             .id = fmt::format("halve-{}", key),
+             .price = std::move(price)}),
         key);
 }
 

@@ -72,14 +72,18 @@ void propose_transactional_sinks(RemedyList& remedies, std::string_view mode_key
 }
 
 void propose_more_capacity(RemedyList& remedies) {
-  if (!remedies.is_long(Phase::kCatchUp)) return;
+  if (!remedies.is_long(Phase::kCatchUp) && !remedies.is_long(Phase::kReplay)) return;
   const Probability busy = pipeline::job_of(remedies.settings().scenario()).busy;
   if (busy.ppb == 0) return;
   remedies.attribute(Phase::kCatchUp, fmt::format("the capacity that `job.busy` = {} leaves", format_option(busy)));
-  remedies.set(remedies.add({}, {.purpose = "catch up faster",
-                                 .change = "give the job twice the processing capacity",
-                                 .id = "more-capacity",
-                                 .price = "twice the CPU, or code that needs half as much"}),
+  // A backlog takes a time that is proportional to busy / (1 - busy).
+  const double remaining = (1e9 - busy.ppb) / (2e9 - busy.ppb);
+  const Duration working = remedies.length_of(Phase::kReplay) + remedies.length_of(Phase::kCatchUp);
+  const Saving saving{.recovery = Duration{static_cast<int64_t>(static_cast<double>(working.ns) * (1 - remaining))}};
+  remedies.set(remedies.add(saving, {.purpose = "catch up faster",
+                                     .change = "give the job twice the processing capacity",
+                                     .id = "more-capacity",
+                                     .price = "twice the CPU, or code that needs half as much"}),
                "job.busy", format_option(Probability{busy.ppb / 2}));
 }
 
@@ -94,11 +98,12 @@ void propose_faster_download(RemedyList& remedies) {
     return remedies.attribute(Phase::kRestore, remedies.settings().quoted("cluster.network.bandwidth"));
   remedies.attribute(Phase::kRestore,
                      fmt::format("`{}` = {:g}MB/s", kKey, static_cast<double>(bandwidth->bits_per_second) / 8e6));
-  remedies.set(remedies.add({}, {.purpose = "shorten the restore",
-                                 .change = "double each worker's throughput from checkpoint storage",
-                                 .id = "faster-download",
-                                 .price = "more transfer threads, or faster disks and network"}),
-               kKey, format_option(Bandwidth{bandwidth->bits_per_second * 2}));
+  remedies.set(remedies.add(remedies.resuming_earlier(remedies.length_of(Phase::kRestore) / 2),
+                            {.purpose = "shorten the restore",
+                             .change = "double each worker's throughput from checkpoint storage",
+                             .id = "faster-download",
+                             .price = "more transfer threads, or faster disks and network"}),
+               kKey, fmt::format("{:.10g}MB/s", static_cast<double>(bandwidth->bits_per_second) / 4e6));
 }
 
 std::optional<Duration> time_away(const RemedyList& remedies) {
