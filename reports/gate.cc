@@ -102,8 +102,10 @@ const FailureTrial& trial_for(const std::string& id, const std::function<Failure
 std::string try_change(const ChangedSetting& change, const std::function<FailureTrial(const std::string&)>& try_failure,
                        ScenarioComparison& compared) {
   if (!try_failure && !change.failures.empty())
-    return fmt::format("only `wavetank run --baseline` tries the failures that depend on it ({})",
-                       fmt::join(change.failures, ", "));
+    return fmt::format(
+        "only the scenario's own faults were compared; `wavetank run --baseline` also tries the failures that depend "
+        "on it ({})",
+        fmt::join(change.failures, ", "));
   std::string doubt = change.untestable;
   for (const std::string& id : change.failures) {
     const FailureTrial& trial = trial_for(id, try_failure, compared);

@@ -9,6 +9,7 @@
 #include "reports/page/phase_bar.h"
 #include "reports/page/sections.h"
 #include "reports/page/timeline.h"
+#include "reports/slowdown_text.h"
 #include "reports/words.h"
 
 namespace wavetank::reports {
@@ -73,9 +74,10 @@ void write_fault_story(Html& html, const LagCurve& curve, const FaultWindow& win
   std::vector<std::string> sentences;
   for (const faults::Episode* episode : window.recoveries) {
     sentences.push_back(recovery_sentence(*curve.run, *episode));
+    if (episode->slowdown) sentences.push_back("Fault " + slowdown_explanation(*episode));
     if (const std::optional<RecoveryPart> wait = commit_wait(curve, *episode))
       sentences.push_back(fmt::format(
-          "The lag fell {} later, because results become readable only with the next commit.", wait_text(*wait)));
+          "Results become readable only with the next commit, so the lag stayed up for {} more.", wait_text(*wait)));
   }
   if (sentences.empty())
     sentences.emplace_back(window.fault->touched == 0 ? "It had no effect." : "No recovery was needed.");

@@ -23,7 +23,10 @@ const ScenarioComparison* comparison_of(const Contents& page, const scenarios::S
 }
 
 void write_margin(Html& html, const std::vector<std::string>& sentences) {
-  if (!sentences.empty()) html.element("p", {{"class", "margin"}}, joined(sentences, " "));
+  if (sentences.empty()) return;
+  const Element p(html, "p", {{"class", "margin"}});
+  html.element("strong", sentences.front());
+  for (size_t i = 1; i < sentences.size(); ++i) html.text(" " + sentences[i]);
 }
 
 void write_scenario_figures(Html& html, const Contents& page, const ScenarioFigures& one) {
@@ -40,23 +43,24 @@ void write_scenario_timeline(Html& html, const Contents& page, const ScenarioFig
   write_run_timeline(html, *one.scenario, *curve, {baseline, options.name_scenario, options.with_metrics});
 }
 
-void write_best_remedy(Html& html, const scenarios::RunResult& run, const std::string& subject) {
-  const scenarios::Remedy* const remedy = best_remedy(run);
-  if (remedy == nullptr && !run.remedies_tried && run.time_spent.empty()) return;
+void write_best_remedy(Html& html, const Contents& page, const scenarios::RunResult& run, const std::string& subject) {
+  const std::string answer = shows_remedy(page.suite, run) ? remedy_answer(run) : "";
+  if (answer.empty() && run.time_spent.empty()) return;
   const Element div(html, "div", {{"class", "advice-panel"}});
   if (!run.time_spent.empty()) {
     const Element why(html, "div");
     html.element("p", {{"class", "panel-title"}}, "The longest recovery" + subject);
     html.prose("p", {}, fmt::format("With seed {}, the recovery spent {}.", run.seed, time_spent_clause(run)));
   }
-  if (remedy == nullptr && !run.remedies_tried) return;
+  if (answer.empty()) return;
+  const scenarios::Remedy* const remedy = best_remedy(run);
   const Element best(html, "div", {{"class", "best-remedy"}});
   const char* const title = remedy == nullptr ? "No remedy" : remedy->trial ? "Best remedy" : "Remedy to try";
   html.element("p", {{"class", "panel-title"}}, title + subject);
   if (remedy != nullptr)
     write_remedies(html, {*remedy});
   else
-    html.element("p", remedy_answer(run));
+    html.element("p", answer);
 }
 
 }  // namespace wavetank::reports

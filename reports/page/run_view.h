@@ -37,7 +37,9 @@ struct ViewOptions {
 /// The timeline of the worst run that has kept its course, with the baseline's lag if there is one.
 void write_scenario_timeline(Html& html, const Contents& page, const ScenarioFigures& one, const ViewOptions& options);
 
-/// Where the time of the longest recovery went, and the best remedy. `subject` follows the title: " for a crash".
-void write_best_remedy(Html& html, const scenarios::RunResult& run, const std::string& subject = "");
+/// Where the time of the longest recovery went, and the best remedy if the run needs one. `subject` follows the title:
+/// " for a crash".
+void write_best_remedy(Html& html, const Contents& page, const scenarios::RunResult& run,
+                       const std::string& subject = "");
 
 }  // namespace wavetank::reports

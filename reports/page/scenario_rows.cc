@@ -10,6 +10,7 @@
 #include "reports/gate_answer.h"
 #include "reports/ink.h"
 #include "reports/page/sections.h"
+#include "reports/remedy_text.h"
 #include "reports/words.h"
 #include "scenarios/time_limits.h"
 
@@ -51,9 +52,11 @@ std::string row_note(const Contents& page, const ScenarioFigures& one) {
   const scenarios::ScenarioResult& scenario = *one.scenario;
   if (const scenarios::RunResult* const run = worst_run(page.suite, one); run != nullptr && failing(page.suite, *run)) {
     const std::string slow = missed_limits(one, *run);
+    const bool has_cause = !slow.empty() && !run->time_spent.empty();
     return fmt::format(
-        "{}{}", slow.empty() ? first_line(headline(*run)) : slow,
-        scenario.runs > 1 ? fmt::format(" (in {} of {})", scenario.failing, counted(scenario.runs, "run")) : "");
+        "{}{}{}", slow.empty() ? first_line(headline(*run)) : slow,
+        scenario.runs > 1 ? fmt::format(" (in {} of {})", scenario.failing, counted(scenario.runs, "run")) : "",
+        has_cause ? "; the recovery spent " + time_spent_clause(*run) : "");
   }
   if (const ScenarioComparison* const compared = comparison_of(page, scenario); one.regressed && compared != nullptr)
     return without_medians(in_prose(short_regressions(*compared), 3), *page.comparison);
@@ -115,7 +118,7 @@ void ScenarioRows::write_view(const ScenarioFigures& one) {
     write_note(html_,
                "This timeline is left out to keep the page small. Add --html FILE to the command below to see it.");
   }
-  write_best_remedy(html_, *run);
+  write_best_remedy(html_, page_, *run);
   if (failing(page_.suite, *run)) write_violations(html_, *run);
   write_copyable(html_, reproduce_command(*run, page_.suite.settings));
   if (const scenarios::RunResult* const kept = detailed ? run_in_depth(page_.suite, one) : nullptr) {

@@ -29,15 +29,9 @@ Time timeline_end(const LagCurve& curve, const BaselineLag* baseline) {
   return end;
 }
 
-/// The place of the window whose recovery, with the wait for its commit, lasted longest.
-size_t slowest_window(const LagCurve& curve, const std::vector<FaultWindow>& windows) {
-  const auto delay = [&](const FaultWindow& window) {
-    Duration longest;
-    for (const faults::Episode* episode : window.recoveries)
-      longest = std::max(longest, commit_after(curve, *episode).value_or(episode->ended) - episode->began);
-    return longest;
-  };
-  return static_cast<size_t>(std::ranges::max_element(windows, {}, delay) - windows.begin());
+/// The place of the window with the longest recovery, which is the one that the verdict quotes.
+size_t slowest_window(const std::vector<FaultWindow>& windows) {
+  return static_cast<size_t>(std::ranges::max_element(windows, {}, &FaultWindow::longest_recovery) - windows.begin());
 }
 
 class RunTimeline {
@@ -56,7 +50,7 @@ class RunTimeline {
         lanes_(html, timeline_end(curve, baseline_)),
         windows_(fault_windows(scenario, curve, lanes_.end())),
         groups_(node_groups(run_)),
-        slowest_(slowest_window(curve, windows_)) {}
+        slowest_(slowest_window(windows_)) {}
 
   void write() {
     if (lanes_.end() <= Time{}) return;

@@ -92,24 +92,16 @@ void write_failure_rows(Html& html, ScenarioRows& rows, const FailureTable& tabl
   write_phase_legend(html, bars);
 }
 
-/// That of the worst failure which has a remedy. The worse ones are named, so that it is not taken for theirs.
+/// The worst failure is always explained. If it has no remedy, so is the next one that fails and has one.
 void write_usual_remedy(Html& html, const Contents& page, const FailureTable& table,
                         const std::vector<ScenarioFigures>& all) {
-  std::vector<std::string> without;
-  const scenarios::RunResult* remedied = nullptr;
   for (const FailureRow& row : table.failures) {
     const scenarios::RunResult* const run = worst_run(page.suite, figures_of_failure(all, row));
-    if (run != nullptr && best_remedy(*run) != nullptr) {
-      remedied = run;
-      break;
-    }
-    without.push_back("the " + row.title);
+    if (run == nullptr) continue;
+    const bool remedied = shows_remedy(page.suite, *run) && best_remedy(*run) != nullptr;
+    if (remedied || &row == &table.failures.front()) write_best_remedy(html, page, *run, " for the " + row.title);
+    if (remedied) return;
   }
-  if (remedied != nullptr) write_best_remedy(html, *remedied, " for the " + table.failures[without.size()].title);
-  if (!without.empty())
-    html.element(
-        "p", {{"class", "explanation"}},
-        fmt::format("Wavetank has no remedy for {}.", remedied != nullptr ? in_prose(without, 3) : "these failures"));
 }
 
 void write_typical_row(Html& html, const FailureRow& row, const std::vector<FailureColumn>& columns) {
@@ -155,6 +147,7 @@ void write_usual_failures(Html& html, const Contents& page, const std::vector<Sc
   for (const FailureTable& table : tables) {
     const Element div(html, "div", {{"class", "usual"}});
     html.element("h2", {{"class", tables.size() > 1 ? "minor" : "hidden"}}, "Usual failures of " + table.job);
+    for (const std::string& hazard : table.hazards) html.prose("p", {{"class", "explanation hazard"}}, hazard);
     write_failure_rows(html, rows, table, all);
     write_usual_remedy(html, page, table, all);
   }

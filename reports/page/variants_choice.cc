@@ -78,11 +78,13 @@ VariantChoice choice_among(const VariantTable& table, const VariantPlaces& passi
   if (left.size() > 1)
     return {
         {}, "No clear winner", {fmt::format("{} pass, and no figure clearly separates them.", titles_of(table, left))}};
-  VariantChoice choice{left.front(), "Choose " + variant_title(table.variants[left.front()]), {reason}};
+  const std::string title = variant_title(table.variants[left.front()]);
+  const bool has_few_seeds = passing.size() > 1 && table.seeds < kSeedsForInterval;
+  VariantChoice choice{left.front(), has_few_seeds ? title + " leads so far" : "Choose " + title, {reason}};
   if (std::string sentence = trade_off(table, left.front(), passing); !sentence.empty())
     choice.sentences.push_back(std::move(sentence));
-  if (passing.size() > 1 && table.seeds < kSeedsForInterval)
-    choice.sentences.emplace_back("More seeds may change the order.");
+  if (has_few_seeds) choice.sentences.push_back(fmt::format("A choice needs at least {} seeds.", kSeedsForInterval));
+  if (!table.unequal.empty()) choice.sentences.emplace_back("The variants did not run under equal conditions.");
   return choice;
 }
 

@@ -173,7 +173,7 @@ void write_run_screen(Html& html, const Contents& page, const ScenarioFigures& o
   write_scenario_timeline(html, page, one, {.with_metrics = true});
   const RunResult* const run = worst_run(page.suite, one);
   if (run == nullptr) return;
-  write_best_remedy(html, *run);
+  write_best_remedy(html, page, *run);
   if (failing(page.suite, *run) && explained_run(page.suite) == nullptr)
     write_copyable(html, reproduce_command(*run, page.suite.settings));
 }
@@ -250,7 +250,7 @@ void write_verdict(Html& html, const Contents& page) {
 void write_other_remedies(Html& html, const Contents& page) {
   const std::vector<ScenarioFigures> all = worst_first(page.suite, page.comparison);
   const RunResult* const run = all.empty() || is_search(page.suite) ? nullptr : worst_run(page.suite, all.front());
-  if (run == nullptr) return;
+  if (run == nullptr || !shows_remedy(page.suite, *run)) return;
   // A gate has no panel for the best one.
   const bool best_is_shown = best_remedy(*run) != nullptr && (page.comparison == nullptr || all.size() > 1);
   const auto others = run->remedies.begin() + (best_is_shown ? 1 : 0);

@@ -58,7 +58,7 @@ class Linked(Importing):
     def classes(self, text: str) -> dict[str, str]:
         """A key that moves the simulation counts as simulated here, although only `run` would try it."""
         keys = self.compared(text)["changed_keys"]
-        tried = "only `wavetank run --baseline` tries"
+        tried = "`wavetank run --baseline` also tries"
         return {key["key"]: "simulated" if tried in key["reason"] else key["kind"] for key in keys}
 
     def gate(self, text: str, code: int, *options: str) -> list[str]:

@@ -155,6 +155,8 @@ TEST(KeyFigures, a_regression_comes_before_a_pass) {
 TEST(KeyFigures, the_first_screen_has_each_figure_once_the_lag_and_the_best_remedy) {
   SuiteResult suite = job_that_stalls(967_s, 709_s);
   suite.runs.front().remedies = {{"restart sooner", "keep a spare worker"}, {"download less", "enable local recovery"}};
+  EXPECT_EQ(times_in(first_screen_of(suite), "keep a spare worker"), 0u) << "a pass shows a remedy only on request";
+  suite.runs.front().remedies_tried = true;
   const std::string screen = first_screen_of(suite);
   for (const char* part : {">16 min 7 s<", ">11 min 49 s<", "Lag over time", "keep a spare worker"})
     EXPECT_EQ(times_in(screen, part), 1u) << part;

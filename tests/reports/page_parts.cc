@@ -99,6 +99,18 @@ TEST(VariantChoice, a_variant_that_fails_or_harms_is_not_chosen) {
   EXPECT_EQ(choice_of(table).headline, "No variant passes");
 }
 
+TEST(VariantChoice, two_seeds_are_too_few_for_a_choice) {
+  VariantTable table = three_variants({60, 20, 90}, {1, 1, 1});
+  table.seeds = 2;
+  EXPECT_EQ(choice_of(table).headline, "b leads so far");
+}
+
+TEST(VariantChoice, unequal_conditions_stand_beside_the_choice) {
+  VariantTable table = three_variants({60, 20, 90}, {1, 1, 1});
+  table.unequal = {"The sinks differ."};
+  EXPECT_EQ(choice_of(table).sentences.back(), "The variants did not run under equal conditions.");
+}
+
 TEST(VariantChoice, a_small_difference_decides_nothing) {
   EXPECT_EQ(choice_of(three_variants({60, 62, 90}, {5, 1, 1})).headline, "Choose b");
   EXPECT_EQ(choice_of(three_variants({60, 62, 90}, {1, 1, 1})).headline, "No clear winner");
