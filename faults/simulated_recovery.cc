@@ -64,6 +64,18 @@ void censor_if_healed(std::span<const LedgerEntry> ledger, Time healed, Episode&
       recovery.censored = recovery.outlasted_input = true;
 }
 
+void understate_if_input_ended(Time input_ended, Time measured_end, double busy, std::optional<Duration> limit,
+                               Episode& recovery) {
+  if (recovery.censored) return;
+  const double share = std::min(busy, 0.99);
+  const auto expected = static_cast<double>((measured_end - input_ended).ns) * share / (1 - share);
+  const Duration projected = recovery.ended - measured_end;
+  const Duration tolerated = projected + std::max(1_s, recovery.total() / 10);
+  const bool is_close = limit && recovery.total() + projected > *limit && recovery.total() <= *limit;
+  if (expected > static_cast<double>(tolerated.ns) || is_close)
+    recovery.censored = recovery.understated = recovery.outlasted_input = true;
+}
+
 std::optional<Duration> lasting_slowdown(std::span<const WrittenResults> buckets,
                                          std::span<const WrittenResults> fault_free,
                                          std::span<const LedgerEntry> faults, std::span<const Episode> recoveries) {

@@ -38,6 +38,13 @@ void censor_if_fault_went_on(std::span<const LedgerEntry> ledger, std::span<cons
 /// Censors `recovery` if it waited for a fault without a length, which was `healed` only because the input had ended.
 void censor_if_healed(std::span<const LedgerEntry> ledger, Time healed, Episode& recovery);
 
+/// Makes `recovery` a lower bound if its projection adds less than a job needs that is `busy` for this share of its
+/// time, or if twice that addition would break `limit`. The projection rests on the sources' pace, which shows no
+/// backlog where they read ahead into a queue. The input ended during the recovery, which ended at `measured_end`
+/// before it was projected.
+void understate_if_input_ended(Time input_ended, Time measured_end, double busy, std::optional<Duration> limit,
+                               Episode& recovery);
+
 /// By how much the median delay exceeds that of the fault-free run, in the later half of the time after the last of
 /// `faults` and `recoveries`. Nothing if that is less than 5 % or 200 ms, or if too few results follow.
 std::optional<Duration> lasting_slowdown(std::span<const WrittenResults> buckets,

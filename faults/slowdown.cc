@@ -11,6 +11,8 @@ namespace {
 /// The slowed time is cut into slices, of which the first half shows the delay's level and the last three its trend.
 constexpr int64_t kSlices = 8;
 constexpr int64_t kTrendSlices = 3;
+/// A shorter time cannot show that a delay has stopped growing.
+constexpr Duration kShortestSlowdown = 10_s;
 /// Long enough to contain a peak of output that comes in bursts.
 constexpr Duration kShortestLevelSlice = 15_s;
 /// A partition stands still if it reads nothing for this long, and for twice its usual pause besides.
@@ -42,12 +44,14 @@ Duration peak_within(std::span<const Interval> overdue, Interval span) {
   return peak;
 }
 
-SlicePeaks peaks_by_slice(std::span<const Interval> overdue, Interval slowed) {
+/// Each slice reaches back at least one `cycle`, so that it contains a commit.
+SlicePeaks peaks_by_slice(std::span<const Interval> overdue, Interval slowed, Duration cycle) {
   const Duration width = (slowed.ended - slowed.began) / kSlices;
   SlicePeaks peaks{};
-  for (int64_t slice = 0; slice < kSlices; ++slice)
-    peaks[static_cast<size_t>(slice)] =
-        peak_within(overdue, {slowed.began + width * slice, slowed.began + width * (slice + 1)});
+  for (int64_t slice = 0; slice < kSlices; ++slice) {
+    const Time to = slowed.began + width * (slice + 1);
+    peaks[static_cast<size_t>(slice)] = peak_within(overdue, {to - std::max(width, cycle), to});
+  }
   return peaks;
 }
 
@@ -70,11 +74,10 @@ bool drains_within(std::span<const Interval> overdue, Interval span) {
 bool may_be_saturated(std::span<const Interval> overdue, Interval slowed) {
   const Duration length = slowed.ended - slowed.began;
   if (drains_within(overdue, {slowed.ended - length / 4, slowed.ended})) return false;
-  const Duration width = std::max(length / kSlices, kShortestLevelSlice);
+  const Duration width = std::max(length / kSlices, std::min(kShortestLevelSlice, length / kSlices * 3));
   std::vector<Duration> peaks;
-  for (Time to = slowed.ended; to - width >= slowed.began + length / 4; to = to - width)
+  for (Time to = slowed.ended; peaks.size() < 2 || to - width >= slowed.began + length / 4; to = to - width)
     peaks.push_back(peak_within(overdue, {to - width, to}));
-  if (peaks.empty()) return false;
   const auto [least, most] = std::ranges::minmax(peaks);
   return most - least > most / 5 + kWriteSlack;
 }
@@ -135,6 +138,7 @@ std::optional<Slowdown> measure_slowdown(const Episode& episode, std::span<const
   const Time end = end_of_faults(episode, faults);
   if (!episode.disturbance || episode.attempts != 0 || end == Time::never()) return std::nullopt;
   const Interval slowed{episode.began, std::min(end, episode.ended)};
+  if (slowed.ended - slowed.began < kShortestSlowdown) return std::nullopt;
   std::vector<Interval> overdue;
   Duration greatest;
   Duration longest_cycle;
@@ -149,8 +153,8 @@ std::optional<Slowdown> measure_slowdown(const Episode& episode, std::span<const
   // Results that waited for half of the time show a stall.
   if (overdue.empty() || greatest * 2 >= slowed.ended - slowed.began) return std::nullopt;
   std::ranges::sort(overdue, {}, &Interval::began);
-  if (!are_active_throughout(episode, faults, slowed) || keeps_growing(peaks_by_slice(overdue, slowed)) ||
-      may_be_saturated(overdue, slowed))
+  if (!are_active_throughout(episode, faults, slowed) ||
+      keeps_growing(peaks_by_slice(overdue, slowed, longest_cycle)) || may_be_saturated(overdue, slowed))
     return std::nullopt;
   // Output that comes in bursts cannot show lateness up to the fault's very end.
   const bool until_end = end - episode.ended <= kRecoveryHold + longest_cycle;
@@ -169,16 +173,6 @@ void confirm_slowdowns(const History& history, std::span<const LedgerEntry> ledg
         end_of_faults(episode, ledger) > input_ended || has_absent_node(history, span) || has_failover(history, span) ||
         has_standstill(history, span))
       episode.slowdown.reset();
-  }
-}
-
-void count_slowdowns(bool by_delay, std::vector<Episode>& episodes) {
-  for (Episode& episode : episodes) {
-    if (!episode.slowdown) continue;
-    episode.slowdown->counts_delay = by_delay;
-    episode.began = episode.ended - (by_delay ? episode.slowdown->by_delay : episode.slowdown->by_duration);
-    episode.phases = {.catch_up = episode.total()};
-    episode.without_commit = {};
   }
 }
 

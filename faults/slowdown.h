@@ -27,7 +27,4 @@ std::optional<Slowdown> measure_slowdown(const Episode& episode, std::span<const
 void confirm_slowdowns(const History& history, std::span<const LedgerEntry> ledger, Time input_ended,
                        std::vector<Episode>& episodes);
 
-/// Lets each slowdown last its Slowdown::by_delay, or else its Slowdown::by_duration. Its end stays.
-void count_slowdowns(bool by_delay, std::vector<Episode>& episodes);
-
 }  // namespace wavetank::faults

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <map>
 
-#include "faults/slowdown.h"
+#include "faults/slowdown_rule.h"
 
 namespace wavetank::reports {
 namespace {

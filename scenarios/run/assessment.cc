@@ -14,6 +14,8 @@
 #include "faults/shutdown_signals.h"
 #include "faults/simulated_recovery.h"
 #include "faults/slowdown.h"
+#include "faults/slowdown_rule.h"
+#include "scenarios/adviser.h"
 #include "scenarios/run/accounting_check.h"
 #include "scenarios/run/caveats.h"
 #include "scenarios/run/explanation.h"
@@ -212,6 +214,10 @@ class Assessment {
     const faults::RecoveryOptions options = recovery_options(simulation_);
     const std::optional<Duration> limit = scenario_.expect.recovery_time.max;
     MeasuredRecoveries measured = episodes_of(simulation_, fault_free_, options);
+    const auto cut = std::ranges::find_if(measured.reported.episodes, [&](const faults::Episode& each) {
+      return each.began < options.input_ended && each.ended > options.input_ended;
+    });
+    const Time measured_end = cut != measured.reported.episodes.end() ? cut->ended : Time{};
     if (catches_up(simulation_, fault_free_)) {
       faults::censor_after_input(progress_, options, limit, measured.legacy);
       faults::censor_if_shortened(progress_, options, limit, measured.reported.episodes);
@@ -225,6 +231,10 @@ class Assessment {
     }
     for (faults::Episode& episode : measured.reported.episodes)
       faults::censor_if_healed(result_.ledger, simulation_.driver().convergence().healed, episode);
+    if (const Adviser* const adviser = scenario_.system.kind().adviser;
+        adviser != nullptr && cut != measured.reported.episodes.end())
+      faults::understate_if_input_ended(options.input_ended, measured_end, adviser->cpu_load(scenario_).value_or(0),
+                                        limit, *cut);
     faults::cross_check_recoveries(measured.reported.held, result_.ledger, measured.reported.episodes);
     faults::confirm_slowdowns(history_, result_.ledger, options.input_ended, measured.reported.episodes);
     if (result_.recovery_rule == kSlowdownRule) faults::count_slowdowns(true, measured.reported.episodes);

@@ -87,6 +87,12 @@ void waive_if_understated(std::span<const faults::Episode> episodes, Finding& fi
   const auto understated = std::ranges::find_if(episodes, &faults::Episode::understated);
   if (understated == episodes.end() || finding.verdict == Verdict::kViolated) return;
   finding.verdict = Verdict::kWaived;
+  if (understated->outlasted_input) {
+    finding.waivers = {
+        fmt::format("the input ended during the recovery, which takes about {} or more; raise `workload.duration`",
+                    for_people(understated->total()))};
+    return;
+  }
   finding.waivers = {
       fmt::format("fault {} held results back for at least {}, which the measured recovery does not explain; limit "
                   "`expect.latency` or `expect.output_gap` instead",

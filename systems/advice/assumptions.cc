@@ -6,7 +6,6 @@
 #include <fnmatch.h>
 
 #include <algorithm>
-#include <cmath>
 
 #include "engine/operators/registry.h"
 #include "scenarios/run/phased_faults.h"
@@ -174,7 +173,9 @@ class AssumptionList {
     const scenarios::Scenario& scenario = settings_.scenario();
     const double assumed = pipeline::job_of(scenario).busy.ppb / 1e9;
     const double load = pipeline::cpu_load_of(scenario).value_or(assumed);
-    return std::abs(load - assumed) < 0.05 ? "" : fmt::format(", and so {:.0f}% with these settings", 100 * load);
+    return std::max(load - assumed, assumed - load) < 0.05
+               ? ""
+               : fmt::format(", and so {:.0f}% with these settings", 100 * load);
   }
 
   /// Windows that hold far more than their input must replace it at a rate that the user may not have meant.

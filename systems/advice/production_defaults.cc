@@ -4,7 +4,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cmath>
 
 #include "env/check.h"
 #include "scenarios/text/override.h"
@@ -127,10 +126,11 @@ uint64_t production_keys(double state_bytes) {
 
 uint32_t production_brokers(double bytes_per_second, uint32_t replicas) {
   // A broker also stores output, and must leave room for a job that catches up.
-  constexpr double kInputOfABroker = 75e6;
-  constexpr double kMostBrokers = 30;
-  const double needed = std::ceil(bytes_per_second * replicas / kInputOfABroker);
-  return std::max(static_cast<uint32_t>(std::clamp<double>(needed, kUsualReplicas, kMostBrokers)), replicas);
+  constexpr uint64_t kInputOfABroker = 75'000'000;
+  constexpr uint64_t kMostBrokers = 30;
+  const auto input = static_cast<uint64_t>(std::min(bytes_per_second * replicas, 1e15));
+  const uint64_t needed = (input + kInputOfABroker - 1) / kInputOfABroker;
+  return std::max(static_cast<uint32_t>(std::clamp<uint64_t>(needed, kUsualReplicas, kMostBrokers)), replicas);
 }
 
 std::vector<std::string> production_defaults(const scenarios::Scenario& scenario, const Node& root) {

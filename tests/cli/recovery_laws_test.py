@@ -28,16 +28,17 @@ def milliseconds(seconds: float) -> str:
     return f"{round(seconds * 1000)}ms"
 
 
-def simulate(job: Job, duration: float, *faults: tuple[float, Scenario], seed: int = 1) -> Result:
+def simulate(job: Job, duration: float, *faults: tuple[float, Scenario], seed: int = 1, limit: float = 600) -> Result:
     scenario = job.scenario | {
         "workload": job.scenario["workload"] | {"duration": milliseconds(duration)},
         "faults": [fault | {"at": milliseconds(at)} for at, fault in faults],
-        "expect": {"recovery_time": {"max": "10min"}, "converge_within": "10min"},
+        "expect": {"recovery_time": {"max": milliseconds(limit)}, "converge_within": "10min"},
     }
     text = "".join(f"{key}: {json.dumps(value)}\n" for key, value in scenario.items())
     run = ModelRun(text, f"--seed={seed}", f"version={job.version}", "--no-remedies")
     assert run.result and run.result["findings"], run.printed
-    assert not any(each["understated"] for each in run.result["episodes"]), (scenario, seed, run.result["episodes"])
+    episodes = run.result["episodes"]
+    assert not any(each["understated"] and not each["outlasted_input"] for each in episodes), (scenario, seed, episodes)
     return run.result
 
 
@@ -105,6 +106,9 @@ class Laws:
         return gaps if gaps and not same(*(gap["length_ns"] / SECOND for gap in gaps)) else None
 
     def whole_periods_change_nothing(self) -> object:
+        # Replicas that have all lost their disks read the input from its start, so a later fault costs more.
+        if self.job.scenario["system"] == "active-replicas" and self.job.fault.get("replace") == "workers":
+            return None
         fault = (self.job.at + PERIOD, self.job.fault)
         return self.differs(lambda seed: recovery(simulate(self.job, self.duration + PERIOD, fault, seed=seed)))
 
@@ -124,6 +128,9 @@ class Laws:
         pair = recovery(self.short), first_recovery(1)
         if same(*pair):
             return None
+        # In a busy job, that order can decide whether a result just exceeds its allowance.
+        if min(pair) == 0 and max(pair) < SLACK:
+            return self.differs(first_recovery)
 
         def resumed(result: Result) -> list[str]:
             return [line for line in result["timeline"] if "job.running" in line and float(line.split()[0]) < at - 1]
@@ -134,7 +141,9 @@ class Laws:
 
     def a_recovery_covers_the_lateness_from_the_first_effect(self) -> object:
         episodes = self.long["episodes"]
-        if episodes and first_effect_ns(episodes[0]) != self.long["ledger"][0]["first_effect_ns"]:
+        begins_after = first_effect_ns(episodes[0]) - self.long["ledger"][0]["first_effect_ns"] if episodes else 0
+        # A short stall that begins much later, as when Storm replays after its timeout, is a recovery of its own.
+        if begins_after != 0 and begins_after <= max(10 * SECOND, episodes[0]["total_ns"]):
             return episodes
         if not self.long["consumer"]:
             return None
@@ -163,7 +172,11 @@ class Laws:
         whole = simulate(self.job, self.hit + LONG_FAULT + 30, fault)
         # No run can show a stall that would have begun after the end of its input.
         whole["episodes"] = [each for each in whole["episodes"] if each["began_ns"] < end * SECOND]
-        return (cut["episodes"], whole["episodes"]) if self.is_shorter(cut, whole) else None
+        if not self.is_shorter(cut, whole):
+            return None
+        # A projection may be too short, but must then not meet a limit that the whole input clearly breaks.
+        cut = simulate(self.job, end, fault, limit=recovery(whole) * 0.9)
+        return (cut["episodes"], whole["episodes"]) if meets_the_limit(cut) else None
 
     def a_slowdown_does_not_grow_with_its_fault(self) -> object:
         if self.job.version == 1 or self.job.slow_fault == self.job.fault:
@@ -172,7 +185,7 @@ class Laws:
         if not is_slowdown(slow):
             return None
         slower = simulate(self.job, self.job.at + 3 * SLOW_FAULT + 30, (self.job.at, self.job.slower_fault))
-        grown = recovery(slower) > recovery(slow) + self.job.cycle + SLACK
+        grown = is_slowdown(slower) and recovery(slower) > recovery(slow) + self.job.cycle + SLACK
         return (slow["episodes"], slower["episodes"]) if grown else None
 
     def a_harmless_fault_meets_the_limit(self) -> object:
@@ -249,6 +262,11 @@ class Counterexamples(unittest.TestCase):
     def test_a_crash_just_before_a_heartbeat_is_detected_a_heartbeat_sooner(self) -> None:
         before, after = (self.recoveries(crash_or_pause(371), shift)[0] for shift in (-0.001, 0.001))
         self.assertAlmostEqual(after - before, 3, delta=0.1)
+
+    def test_a_delay_that_was_level_can_begin_to_grow_and_is_then_no_slowdown(self) -> None:
+        job = generate(68, version=2)
+        faults = (job.at, job.slow_fault), (job.at, job.slower_fault)
+        self.assertEqual([is_slowdown(simulate(job, job.at + 140, fault)) for fault in faults], [True, False])
 
     def test_a_window_that_storm_emits_again_is_not_late(self) -> None:
         job = crash_or_pause(188)

@@ -94,6 +94,7 @@ JOBS = [
            "restart-strategy.fixed-delay.delay: 10s"), SUMS + SLOW_STORE + CRASH),
     (flink("execution.checkpointing.min-pause: 1min"), COPY + CRASH.replace("35s", "55s")),
     (flink("high-availability: zookeeper"), COPY + "faults: [{at: 25s, kill: coordinator-1, restart_after: 5s}]\n"),
+    (flink(), COPY + "faults: [{at: 25s, kill: coordinator-1, restart_after: 5s}]\n"),
     (flink("execution.checkpointing.mode: AT_LEAST_ONCE"), PLAIN_SINK + CRASH + EXACTLY_ONCE),
     (flink("restart-strategy.type: none"), COPY + CRASH),
     (flink(), WINDOWS),

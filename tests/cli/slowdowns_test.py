@@ -6,7 +6,7 @@ import tempfile
 from pathlib import Path
 
 sys.dont_write_bytecode = True
-from model_runs import FAILED, PASSED, ModelCase, ModelRun, main  # noqa: E402
+from model_runs import FAILED, INCONCLUSIVE, PASSED, ModelCase, ModelRun, main  # noqa: E402
 from recovery_jobs import SYSTEMS, crash_or_pause  # noqa: E402
 
 SECOND = 10**9
@@ -95,6 +95,12 @@ class EndlessFaults(ModelCase):
                 run = ModelRun(text, *settings, "--no-remedies")
                 self.assertNotEqual(run.code, PASSED, run.printed)
                 self.assertTrue(run.result["episodes"][-1]["censored"], run.printed)
+
+    def test_a_busy_job_that_reads_ahead_meets_no_limit_when_its_input_ends_during_a_fault(self):
+        text = "".join(f"{key}: {json.dumps(value)}\n" for key, value in crash_or_pause(4).scenario.items())
+        settings = ("version=2", "faults=[{at: 24s, kill: brokers, for: 20s}]", "expect.recovery_time=32s")
+        self.expect(INCONCLUSIVE, text, *settings, "workload.duration=34s")
+        self.expect(FAILED, text, *settings, "workload.duration=80s")
 
 
 if __name__ == "__main__":

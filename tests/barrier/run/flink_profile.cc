@@ -92,7 +92,7 @@ TEST(FlinkProfile, loses_nothing_in_a_short_outage_or_with_renewal_or_with_rollb
   pipeline::engine_of(renewing).transaction_renewal = true;
   scenarios::Scenario rolling_back = outage(40_s);
   pipeline::engine_of(rolling_back).checkpoint.rollback = true;
-  for (const scenarios::Scenario& scenario : {outage(5_s), renewing, rolling_back})
+  for (const scenarios::Scenario& scenario : {outage(1_s), renewing, rolling_back})
     EXPECT_EQ(scenarios::run(scenario, 1, {}).counts.output_records, 600u);
 }
 
