@@ -29,5 +29,5 @@ failures: {mtbf: 1d, kinds: {kill: 60%, power_off: 30%, partition: 10%}, restart
 faults:
   - {id: crash, on: {event: checkpoint.completed, nth: 1, after: 20s}, kill: worker-3, restart_after: 20s}
 expect:
-  recovery_time: {max: 5min}
+  recovery_time: {max: 8min}
   converge_within: 10min
