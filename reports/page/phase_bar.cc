@@ -18,10 +18,13 @@ void write_phase_bar(Html& html, const std::vector<RecoveryPart>& parts, Duratio
   if (limit) html.empty("rect", {{"class", "allowed"}, {"width", share(*limit)}, {"height", "100%"}});
   Duration before;
   for (const RecoveryPart& part : parts) {
-    html.in(
-        "rect",
-        {{"class", std::string(part.style)}, {"x", share(before)}, {"width", share(part.length)}, {"height", "100%"}},
-        [&] { html.element("title", fmt::format("{} {}", part.name, for_people(part.length))); });
+    if (before > scale) break;
+    html.in("rect",
+            {{"class", std::string(part.style)},
+             {"x", share(before)},
+             {"width", share(std::min(part.length, scale - before))},
+             {"height", "100%"}},
+            [&] { html.element("title", fmt::format("{} {}", part.name, for_people(part.length))); });
     before += part.length;
   }
   if (limit)

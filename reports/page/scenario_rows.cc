@@ -20,7 +20,7 @@ namespace {
 using RowConclusion = scenarios::ScenarioResult::Conclusion;
 
 constexpr size_t kRowsWithDetails = 12;
-constexpr size_t kTimelineBytes = 4'000'000;
+constexpr size_t kTimelineBytes = 1'000'000;
 
 struct RowGroup {
   const char* tone;

@@ -57,6 +57,18 @@ std::string worst_failure_sentence(const FailureRow& row) {
                      in_prose(clauses));
 }
 
+/// A job that never recovers has a bar as long as the simulation, which is cut off so that the others stay readable.
+Duration scale_of_failures(const FailureTable& table, const std::vector<std::vector<RecoveryPart>>& bars,
+                           std::optional<Duration> limit) {
+  std::vector<std::vector<RecoveryPart>> finished;
+  for (size_t i = 0; i < bars.size(); ++i)
+    if (const std::optional<FailureFigure>& time = table.failures[i].recovery_time; time && !time->worst_censored)
+      finished.push_back(bars[i]);
+  const Duration whole = phase_scale(bars, limit);
+  const Duration readable = phase_scale(finished, limit) * 3 / 2;
+  return readable > 0_s ? std::min(whole, readable) : whole;
+}
+
 void write_failure_rows(Html& html, ScenarioRows& rows, const FailureTable& table,
                         const std::vector<ScenarioFigures>& all) {
   std::vector<ScenarioFigures> figures;
@@ -66,7 +78,7 @@ void write_failure_rows(Html& html, ScenarioRows& rows, const FailureTable& tabl
     bars.push_back(phases_of_failure(figures.back(), row));
   }
   const std::optional<Duration> limit = figures.front().scenario->recovery_limit;
-  const Duration scale = phase_scale(bars, limit);
+  const Duration scale = scale_of_failures(table, bars, limit);
   const bool with_gap =
       std::ranges::any_of(table.failures, [](const FailureRow& row) { return row.output_gap.has_value(); });
   html.in("div", {{"class", "rows with-bars"}}, [&] {

@@ -12,7 +12,8 @@ import tempfile
 from pathlib import Path
 from typing import Any
 
-sys.path.append(str(Path(__file__).resolve().parents[1] / "page"))
+# First, because this file has the name of a module in that folder.
+sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "page"))
 browsers = importlib.import_module("browser")
 EIGHT = importlib.import_module("pages").EIGHT_SCENARIOS
 
