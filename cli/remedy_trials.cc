@@ -12,6 +12,7 @@
 #include "reports/remedy_text.h"
 #include "reports/words.h"
 #include "scenarios/remedies.h"
+#include "scenarios/run/caveats.h"
 #include "scenarios/run/explanation.h"
 #include "scenarios/text/reader.h"
 #include "scenarios/text/scale_extension.h"
@@ -35,6 +36,9 @@ RemedyFigures remedy_figures(const RunResult& run) {
                         .late = accounting.late,
                         .machines = run.counts.machines,
                         .violated = scenarios::violated_by(run)};
+  // No trial is excused, so the run that it is compared with is not either.
+  for (const Finding& finding : run.findings)
+    if (scenarios::is_excused(finding)) figures.violated.push_back(finding.invariant);
   for (const faults::Episode& episode : run.episodes) {
     figures.recovery_time = std::max(figures.recovery_time.value_or(0_s), episode.total());
     figures.recovered &= !episode.censored;

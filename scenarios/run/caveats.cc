@@ -15,6 +15,8 @@
 namespace wavetank::scenarios {
 namespace {
 
+constexpr std::string_view kExcuse = "the model fails it, perhaps only because of";
+
 struct MeasuredLimit {
   std::string_view key;
   Duration limit;
@@ -135,8 +137,7 @@ class CaveatSorter {
     if (!excuse_ || difference.accepted || finding.verdict != Verdict::kViolated) return;
     difference.excuses = true;
     finding.verdict = Verdict::kWaived;
-    finding.waivers = {
-        fmt::format("the model fails it, perhaps only because of `{}`: {}", difference.name, finding.summary)};
+    finding.waivers = {fmt::format("{} `{}`: {}", kExcuse, difference.name, finding.summary)};
     finding.advice.clear();
   }
 
@@ -146,6 +147,11 @@ class CaveatSorter {
 };
 
 }  // namespace
+
+bool is_excused(const Finding& finding) {
+  return finding.verdict == Verdict::kWaived && !finding.waivers.empty() &&
+         finding.waivers.front().starts_with(kExcuse);
+}
 
 void classify_caveats(const Scenario& scenario, const Convergence& convergence, RunResult& result, bool excuse) {
   const auto ruled_out = [&](const auto& caveat) { return std::ranges::count(scenario.ruled_out, caveat.name) != 0; };

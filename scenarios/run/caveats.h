@@ -13,4 +13,7 @@ namespace wavetank::scenarios {
 /// unless the scenario expects a violation or reproduces one.
 void classify_caveats(const Scenario& scenario, const Convergence& convergence, RunResult& result, bool excuse = false);
 
+/// Whether classify_caveats() has waived a violation.
+bool is_excused(const Finding& finding);
+
 }  // namespace wavetank::scenarios

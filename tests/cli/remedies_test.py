@@ -84,7 +84,7 @@ class Remedies(unittest.TestCase):
 
     def test_local_recovery_is_advised_only_where_workers_share_the_store(self):
         run = self.simulate(LARGE_STATE)
-        self.assertEqual([remedy["id"] for remedy in run["remedies"]], ["spare-workers"])
+        self.assertEqual([remedy["id"] for remedy in run["remedies"]], ["faster-download", "spare-workers"])
         self.assert_same_advice(run, "recovery-time")
         self.assertIn("Price: one more worker.", self.printed)
         shared = LARGE_STATE.replace("object_store: {per_client: 20MB/s}", "store_disk: {read: 40MB/s}")

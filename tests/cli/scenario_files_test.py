@@ -154,10 +154,10 @@ class Extends(InFolder):
 
 class Versions(InFolder):
     def test_a_newer_version_is_refused_without_other_errors(self):
-        newer = self.write("newer.yaml", "version: 2\nname: newer\npipelines: []\n")
+        newer = self.write("newer.yaml", "version: 3\nname: newer\npipelines: []\n")
         for file in (newer, self.write("child.yaml", "extends: newer.yaml\nname: child\n")):
             errors = self.wavetank("validate", file, code=2).stderr
-            self.assertIn("newer.yaml:1:10: scenario format version 2 is newer", errors)
+            self.assertIn("newer.yaml:1:10: scenario format version 3 is newer", errors)
             self.assertNotIn("pipelines", errors)
 
     def test_a_retired_key_is_accepted_with_a_note(self):

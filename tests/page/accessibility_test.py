@@ -55,9 +55,10 @@ class Accessibility(Pages):
             "scrollable-region-focusable": ("class=\"scroll\" tabindex=\"0\"", "class=\"scroll\""),
             "region": ("<main id=\"main\">", "<p>Outside.</p><main id=\"main\">"),
         }
+        # On a phone, tables fit the screen unless they are told otherwise.
+        wide = self.replaced(self.many[0], ".labelled thead { display: none; }", ".labelled { min-width: 60rem; }")
         for rule, (old, new) in defects.items():
-            # So narrow that tables must scroll.
-            found = self.violations(self.opened(self.replaced(self.many[0], old, new), 320))
+            found = self.violations(self.opened(self.replaced(wide, old, new), 320))
             self.assertTrue(any(text.startswith(rule + ":") for text in found), f"{rule} was not noticed: {found[:3]}")
 
     def test_our_own_checks_see_what_is_planted(self):

@@ -110,6 +110,17 @@ bool is_upsert_sink(const engine::VertexSpec& vertex) {
   return vertex.kind == engine::VertexKind::kSink && engine::sink_settings(vertex).mode == "upsert";
 }
 
+/// A recovery cannot end before its slowest restore, so tasks that start earlier can save only the work after it. Their
+/// output can come earlier by the whole `wait`.
+Duration gain_of_early_starts(const scenarios::Scenario& scenario, const FinishedRun& run, Duration wait) {
+  const pipeline::ExpectedOutput& expect = pipeline::expected_output(scenario);
+  if (expect.output_gap || expect.latency != faults::LatencyLimits{}) return wait;
+  Duration work;
+  for (const faults::Episode& episode : run.episodes)
+    work = std::max(work, episode.phases.replay + episode.phases.catch_up);
+  return std::min(wait, work);
+}
+
 }  // namespace
 
 void add_restore_caveats(const scenarios::Scenario& scenario, const FinishedRun& run, Details& details) {
@@ -147,7 +158,7 @@ void add_restore_caveats(const scenarios::Scenario& scenario, const FinishedRun&
     pipeline::add_timing_caveat(kFlinkTaskStart,
                                 "Restored tasks waited for the slowest restore. In Flink, each starts to read and to "
                                 "commit when it is ready.",
-                                {.faster = restores.longest_wait}, details);
+                                {.faster = gain_of_early_starts(scenario, run, restores.longest_wait)}, details);
   if (restores.longest_savepoint_read > kNoticeableRestore)
     pipeline::add_timing_caveat(kFlinkSavepointRead,
                                 "A rescaled task downloaded every snapshot that has one of its key groups. From a "
