@@ -85,7 +85,8 @@ class Defaults(VersionCase):
         self.assertIn("and so 60% with these settings", assumptions[0]["description"])
 
     def test_large_state_in_short_windows_is_named(self):
-        assumptions = self.results(PASSED, WINDOW, "job.state=1200MB", "faults=[]", "expect={}")["scenarios"][0]["assumptions"]
+        (scenario,) = self.results(PASSED, WINDOW, "job.state=1200MB", "faults=[]", "expect={}")["scenarios"]
+        assumptions = scenario["assumptions"]
         self.assertIn("of state every 10.0 s", " ".join(each["remark"] for each in assumptions))
 
     def test_a_reproducer_repeats_its_run(self):
