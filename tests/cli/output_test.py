@@ -208,7 +208,8 @@ class Outages(Runs):
         self.assertRegex(self.done.stdout, r"F1 .* projected")
         seconds = round((whole["ended_ns"] - whole["began_ns"]) / SECOND)
         fixed = BUSY.replace("at: 12s,", "at: 12s, phase: fixed,")  # the limits are for this moment
-        for limit, code in ((seconds + 2, 0), (seconds - 2, 1)):
+        # A projection is too inexact to meet a limit that is close.
+        for limit, code in ((2 * seconds, 0), (seconds + 2, 6), (seconds - 2, 1)):
             self.run_text(fixed, half_busy, "workload.duration=13s", f"expect.recovery_time.max={limit}s", code=code)
 
     def test_a_job_with_spare_capacity_may_recover_after_the_input_has_ended(self):

@@ -107,7 +107,7 @@ class Remedies(unittest.TestCase):
         self.assertEqual(best["trial"]["after"]["recovery_time_ns"], episode["total_ns"])
 
     def test_without_a_simulation_the_answer_names_causes_and_promises_no_gain(self):
-        run = self.simulate(LARGE_STATE)
+        run = self.simulate(LARGE_STATE, options=["--no-remedies"])
         self.assertEqual(run["time_spent"][0]["length_ns"], run["episodes"][0]["phases"]["restore_ns"])
         self.assertRegex(self.answer, r"restoring state \(due to .*per_client")
         self.assertNotRegex(self.printed, "Gain|should shorten|shortened")
