@@ -8,7 +8,7 @@
 namespace wavetank::faults {
 namespace {
 
-/// The slowed time is cut into slices, of which the first half shows the delay's level and the last three its trend.
+/// The slowed time is cut into slices, of which the first half shows the usual delay and the last three its trend.
 constexpr int64_t kSlices = 8;
 constexpr int64_t kTrendSlices = 3;
 /// A shorter time cannot show that a delay has stopped growing.
@@ -55,7 +55,7 @@ SlicePeaks peaks_by_slice(std::span<const Interval> overdue, Interval slowed, Du
   return peaks;
 }
 
-/// One late peak can be chance, so all of the last slices must exceed the first half.
+/// A single high peak can be random variation, so all of the last slices must exceed the first half.
 bool keeps_growing(const SlicePeaks& peaks) {
   const Duration level = *std::max_element(peaks.begin(), peaks.begin() + kSlices / 2);
   return *std::min_element(peaks.end() - kTrendSlices, peaks.end()) > level + level / 10 + kWriteSlack;
@@ -70,7 +70,7 @@ bool drains_within(std::span<const Interval> overdue, Interval span) {
 }
 
 /// A queue that is barely overloaded grows more slowly than it varies, so it shows no trend. A delay that never drains
-/// must therefore be level.
+/// must therefore be stable.
 bool may_be_saturated(std::span<const Interval> overdue, Interval slowed) {
   const Duration length = slowed.ended - slowed.began;
   if (drains_within(overdue, {slowed.ended - length / 4, slowed.ended})) return false;

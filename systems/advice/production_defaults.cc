@@ -56,9 +56,9 @@ std::string usual_brokers(const Node& root) {
   return std::to_string(production_brokers(input_bytes_per_second(root), value_in(root, "cluster.replicas", 1U)));
 }
 
-/// Default brokers allow no more. A job with rare checkpoints needs more, so its brokers must have been changed.
+/// Default brokers allow no more. A longer interval needs changed brokers, and a run with such a commit says so.
 std::string usual_transaction_timeout(const Node& root) {
-  return value_in(root, "engine.checkpoint.interval", 0_s) <= 5_min ? production_value("engine.transaction_timeout")
+  return value_in(root, "engine.checkpoint.interval", 0_s) < 15_min ? production_value("engine.transaction_timeout")
                                                                     : "";
 }
 

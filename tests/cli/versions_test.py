@@ -70,6 +70,7 @@ class Defaults(VersionCase):
     def test_a_default_gives_way_to_a_key_that_says_the_same(self):
         self.assertNotIn("job.busy", self.gains("engine.costs.per_record=1ms"))
         self.assertNotIn("cluster.object_store.per_client", self.gains("cluster.stores=1"))
+        self.assertEqual(self.gains("engine.checkpoint=10min")["engine.transaction_timeout"], "15min")
         self.assertNotIn("engine.transaction_timeout", self.gains("engine.checkpoint=20min"))
 
     def test_replicas_follow_the_brokers(self):
