@@ -102,6 +102,19 @@ struct Setting {
 
 class OptionTable;
 
+/// How the text of a key can hold secrets. Reports, records and reproducers hide them.
+enum class SecretForm : uint8_t {
+  kUnstated,   ///< treated as kNone
+  kNone,       ///< it names or selects something
+  kText,       ///< as the login of a URL, or after a name such as `password`
+  kCommand,    ///< also as the arguments that known clients take for passwords
+  kVariables,  ///< NAME=VALUE, where every value is hidden
+  kSettings,   ///< KEY=VALUE, where a value is hidden unless its form or its key shows that it is public
+  kRequest,    ///< the parameters of a URL
+  kHeaders,    ///< NAME: VALUE
+  kFile,       ///< the key names a file, whose secrets a program may log
+};
+
 /// One key of a table, with type-erased access to the struct member that it sets. Create it with option() or section().
 struct Option {
   std::string name;
@@ -117,11 +130,14 @@ struct Option {
   std::function<std::vector<std::string>(const void* object)> get_list;  ///< for kTextList
   std::shared_ptr<void> (*fresh)() = nullptr;  ///< creates the table's struct with default values
   std::function<void*(void* object)> enter;    ///< for kSection
+  SecretForm secrets = SecretForm::kUnstated;  ///< for kText and kTextList
 
   /// Modifiers for use in a table: option("mode", &Settings::mode, "...").one_of({"fast", "safe"}).
   Option&& must_be_given() && { return required = true, std::move(*this); }
   Option&& or_negative() && { return may_be_negative = true, std::move(*this); }
   Option&& one_of(std::vector<std::string> values) && { return choices = std::move(values), std::move(*this); }
+  Option&& with_secrets(SecretForm form) && { return secrets = form, std::move(*this); }
+  Option&& without_secrets() && { return secrets = SecretForm::kNone, std::move(*this); }
 };
 
 /// The keys of one struct, in the order of the reference. Tables are referred to by address, so make them static.
