@@ -10,8 +10,8 @@ string(JOIN "|" wavetank_after_demo
 
 function(wavetank_add_demo)
   # Compiling these few sources again is quicker than building the units that they belong to.
-  set(sources program/demo.cc cli/date.cc cli/output.cc cli/run_one.cc reports/verification/summary.cc
-              systems/built_in.cc systems/fidelity.cc systems/key_tables.cc)
+  set(sources program/demo.cc cli/date.cc cli/output.cc cli/run_one.cc io/config/units.cc
+              reports/verification/summary.cc systems/built_in.cc systems/fidelity.cc systems/key_tables.cc)
   foreach(name course_reductions draws fault_pairs smaller)
     list(APPEND sources scenarios/search/${name}.cc)
   endforeach()
@@ -20,8 +20,8 @@ function(wavetank_add_demo)
   target_compile_options(wavetank-demo PRIVATE ${wavetank_cold_options})
   wavetank_compile(wavetank-demo REUSE_FROM env)
 
-  foreach(module io sim faults oracle_events scenarios reports engine oracle systems_keys systems_kafka systems_pipeline
-                 systems_advice systems_barrier)
+  foreach(module io io_records_text io_config_yaml io_secrets sim faults scenarios reports engine oracle systems_keys
+                 systems_kafka systems_pipeline systems_advice systems_barrier)
     # By their paths, because $<TARGET_OBJECTS> would depend on the whole library.
     get_target_property(units ${module} SOURCES)
     string(REPLACE "${PROJECT_BINARY_DIR}/" "" units "${units}")

@@ -26,7 +26,7 @@ set(wavetank_shared_units
     "real/(adapters|cause|flink/analysis|kafka/analysis|kafka/causes)"
     "real/(search|reference|flink/reference|flink/trials|kafka/trials)"
     "real/(host|kafka|progress|proxy|record)"
-    "real(/flink|/job|/judge|/run)?"
+    "real(/flink|/judge|/run)?"
     "reports/(formats|verification)"
     "scenarios(/run|/run/trace|/suite)?"
     "scenarios/search(/generation)?"

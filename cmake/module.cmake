@@ -22,8 +22,8 @@ endfunction()
 # wavetank_module(FOLDER [WITHOUT FOLDER...] [BUSY PATTERN...] [EXCEPT REGEX] [WARM REGEX] [APART FILE...]
 #                 [USES MODULE...] [LINK LIBRARY...] [PRECOMPILE HEADER... | HEADERS_OF MODULE])
 #
-# Builds the sources below FOLDER into a library. The module oracle/events is named oracle_events, or
-# wavetank::oracle_events.
+# Builds the sources below FOLDER into a library. The module io/secrets is named io_secrets, or
+# wavetank::io_secrets.
 #   WITHOUT  subfolders that are modules of their own
 #   BUSY     sources that run for each event or record; a release build compiles the others with -Og, in half the time
 #   EXCEPT   those of BUSY that are not

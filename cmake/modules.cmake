@@ -16,15 +16,17 @@ set(wavetank_engine_headers engine/config.h engine/job/plan.h engine/log/directo
                             engine/operators/operator.h engine/record/batch.h engine/retry/retry.h)
 
 wavetank_module(env BUSY env/*.cc LINK xxhash)
-wavetank_module(io USES env)
+wavetank_module(io WITHOUT io/config io/records io/secrets USES env)
+# LINK_ONLY, because simdjson's compile definitions would not match the precompiled header.
+wavetank_module(io/records/text BUSY io/records/text/*.cc USES env
+                LINK $<LINK_ONLY:simdjson::simdjson> ZLIB::ZLIB Iconv::Iconv zstd)
+wavetank_module(io/config/yaml USES io_records_text LINK yaml-cpp yaml)
+wavetank_module(io/secrets USES io_config_yaml)
 wavetank_module(sim BUSY sim/*.cc USES env)
 wavetank_module(faults BUSY faults/*.cc WARM "^faults/" USES env)
-# LINK_ONLY, because simdjson's compile definitions would not match the precompiled header.
-wavetank_module(oracle/events BUSY oracle/events/*.cc USES env
-                LINK $<LINK_ONLY:simdjson::simdjson> ZLIB::ZLIB Iconv::Iconv zstd)
 wavetank_module(oracle/history USES env)
 wavetank_module(scenarios WITHOUT scenarios/search BUSY scenarios/run/world/*.cc
-                USES env io sim faults oracle_events PRECOMPILE ${wavetank_harness_headers}
+                USES env io io_secrets sim faults PRECOMPILE ${wavetank_harness_headers}
                 LINK yaml-cpp yaml muparser::muparser nlohmann_json::nlohmann_json)
 wavetank_module(scenarios/search USES scenarios LINK rapidcheck HEADERS_OF scenarios)
 wavetank_module(tuning/result USES env)
@@ -63,17 +65,29 @@ if(NOT WAVETANK_BUILD_PROGRAM)
   return()
 endif()
 
-# --- The program: the built-in systems, and the commands that only they have. ----------------------------------------
+# --- What the models and the tester both read with: configuration files, brokers, databases and Avro. ----------------
 
 find_package(CURL REQUIRED)
 find_package(Threads REQUIRED)
 find_path(WAVETANK_LIBPQ_HEADERS libpq-fe.h PATH_SUFFIXES postgresql REQUIRED)
 
+wavetank_module(io/config WITHOUT io/config/yaml USES io io_secrets LINK nlohmann_json::nlohmann_json)
+wavetank_module(io/records WITHOUT io/records/text
+                BUSY io/records/cells.cc io/records/*_dump.cc io/records/json_tree.cc io/records/json_splitter.cc
+                     io/records/avro_schema.cc io/records/numbers.cc
+                USES io_config
+                LINK $<LINK_ONLY:simdjson::simdjson> rdkafka avro SQLite::SQLite3 OpenSSL::Crypto Threads::Threads
+                     ${CMAKE_DL_LIBS})
+# Both libraries are loaded at run time.
+target_include_directories(${wavetank_prefix}io_records SYSTEM PRIVATE ${CURL_INCLUDE_DIRS} ${WAVETANK_LIBPQ_HEADERS})
+
+# --- The models: the built-in systems, and the commands that only they have. -----------------------------------------
+
 wavetank_module(engine BUSY engine/*.cc
                 EXCEPT "^engine/(config|profiles|job/|events/|barrier/control/|barrier/roles/(coordinator|vocabulary|roles|.*journal)|kafka/(config|groups/|transactions/))"
                 WARM "^engine/(active_replicas|celery|consensus|kafka|pulsar|spark|storm|zookeeper|barrier/(balancer|store))"
                 USES env oracle_history PRECOMPILE ${wavetank_engine_headers})
-wavetank_module(oracle WITHOUT oracle/events oracle/history BUSY oracle/*.cc USES oracle_events engine
+wavetank_module(oracle WITHOUT oracle/history BUSY oracle/*.cc USES io_records_text engine
                 HEADERS_OF engine)
 wavetank_module(systems/pipeline BUSY systems/pipeline/workload/*.cc systems/pipeline/checks/*.cc
                                       systems/pipeline/run/*_client.cc systems/pipeline/run/pipeline_run.cc
@@ -82,7 +96,7 @@ wavetank_module(systems/pipeline BUSY systems/pipeline/workload/*.cc systems/pip
                 LINK yaml-cpp rapidcheck nlohmann_json::nlohmann_json
                 PRECOMPILE ${wavetank_harness_headers} ${wavetank_engine_headers} engine/events/events.h
                            scenarios/text/document.h systems/pipeline/machines.h systems/pipeline/workload/workload.h)
-wavetank_module(systems/keys USES env)
+wavetank_module(systems/keys USES io_config)
 wavetank_module(systems/kafka USES engine faults HEADERS_OF engine)
 wavetank_module(systems/advice USES systems_pipeline HEADERS_OF systems_pipeline)
 wavetank_module(systems/barrier BUSY systems/barrier/world/*.cc systems/barrier/evidence/*.cc
@@ -96,32 +110,34 @@ set_property(TARGET ${wavetank_prefix}systems ${wavetank_prefix}systems_barrier 
 wavetank_module(tuning WITHOUT tuning/result USES tuning_result systems LINK muparser::muparser
                 HEADERS_OF systems_pipeline)
 wavetank_module(verify WITHOUT verify/result verify/job BUSY verify/ids/*.cc verify/rows/*.cc verify/spill/*.cc
-                verify/sources/source.cc verify/sources/cells.cc verify/sources/*_dump.cc verify/sources/value_fields.cc
-                verify/sources/partitions.cc verify/sources/json_tree.cc verify/sources/json_splitter.cc
-                verify/sources/avro_schema.cc
-                USES verify_result oracle_events io
-                LINK $<LINK_ONLY:simdjson::simdjson> rdkafka avro SQLite::SQLite3 OpenSSL::Crypto Threads::Threads
-                     ${CMAKE_DL_LIBS})
-# Both libraries are loaded at run time.
-target_include_directories(${wavetank_prefix}verify SYSTEM PRIVATE ${CURL_INCLUDE_DIRS} ${WAVETANK_LIBPQ_HEADERS})
+                verify/sources/source.cc verify/sources/value_fields.cc verify/sources/partitions.cc
+                USES verify_result io_records LINK $<LINK_ONLY:simdjson::simdjson> Threads::Threads)
 wavetank_module(verify/job BUSY verify/job/job_input.cc USES verify systems_advice HEADERS_OF systems_pipeline)
 wavetank_module(import APART import/flink/job_manager.cc USES systems LINK nlohmann_json::nlohmann_json ${CMAKE_DL_LIBS}
                 HEADERS_OF systems_pipeline)
 target_include_directories(${wavetank_prefix}import SYSTEM PRIVATE ${CURL_INCLUDE_DIRS})  # loaded at run time
+
+# --- The tester: real processes under faults. It must not use a module of the models. --------------------------------
+
 set(wavetank_without_tracer "")
 if(NOT CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
   set(wavetank_without_tracer WITHOUT supervisor/calls supervisor/snapshot supervisor/tracer)
 endif()
 wavetank_module(supervisor ${wavetank_without_tracer} BUSY supervisor/*.cc WARM "^supervisor/" USES env io sim
                 LINK ${CMAKE_DL_LIBS})  # libseccomp is loaded at run time
-wavetank_module(real APART real/host/loop.cc real/run/http_session.cc USES verify_job systems reports supervisor import
+wavetank_module(real APART real/host/loop.cc real/run/http_session.cc USES io_records reports supervisor
                 LINK rdkafka minizip pugixml ZLIB::ZLIB nlohmann_json::nlohmann_json Threads::Threads
-                HEADERS_OF systems_pipeline)
+                HEADERS_OF scenarios)
 include(cmake/embed.cmake)
 wavetank_embed(real flink_launcher_files real/flink/java/* FILENAME)  # compiled later, against the user's Flink
 wavetank_embed(real built_in_recipes real/recipes/*.yaml STEM)
-wavetank_module(program WITHOUT program/main.cc program/demo.cc USES verify_job cli tuning import real
-                HEADERS_OF systems_pipeline)
+wavetank_module(program/tester USES cli real HEADERS_OF scenarios)
+
+# --- The program, which joins the two. -------------------------------------------------------------------------------
+
+wavetank_module(program/model_runs USES program_tester verify_job systems HEADERS_OF systems_pipeline)
+wavetank_module(program WITHOUT program/main.cc program/demo.cc program/tester program/model_runs
+                USES program_model_runs tuning import HEADERS_OF systems_pipeline)
 
 # An object library, because each planted defect links the same main().
 add_library(${wavetank_prefix}main OBJECT program/main.cc)

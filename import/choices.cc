@@ -43,7 +43,7 @@ Choices::Choices(std::span<const std::string> given) {
     const size_t equals = std::min(setting.find('='), setting.size());
     const std::string key = setting.substr(0, equals);
     erase_choice(given_, key);
-    given_.push_back({key, setting.substr(std::min(equals + 1, setting.size())), Basis::kGiven, "--set"});
+    given_.push_back({key, setting.substr(std::min(equals + 1, setting.size())), config::Basis::kGiven, "--set"});
   }
 }
 
@@ -55,7 +55,7 @@ bool Choices::given(const std::string& key) const {
   });
 }
 
-void Choices::choose(const std::string& key, const std::string& value, Basis basis, const std::string& from) {
+void Choices::choose(const std::string& key, const std::string& value, config::Basis basis, const std::string& from) {
   erase_choice(chosen_, key);
   if (!given(key) && std::ranges::count(questions_, key, &Choice::key) == 0)
     chosen_.push_back({key, value, basis, from});
@@ -66,40 +66,19 @@ void Choices::guess_usual(const std::string& key, const std::string& why) {
 }
 
 void Choices::guess(const std::string& key, const std::string& value, const std::string& why) {
-  if (!has(key)) choose(key, value, Basis::kGuessed, why);
+  if (!has(key)) choose(key, value, config::Basis::kGuessed, why);
 }
 
 void Choices::ask(const std::string& key, const std::string& example, const std::string& why) {
   erase_choice(chosen_, key);
   if (!given(key) && std::ranges::count(questions_, key, &Choice::key) == 0)
-    questions_.push_back({key, example, Basis::kGuessed, why});
+    questions_.push_back({key, example, config::Basis::kGuessed, why});
 }
 
 void Choices::drop(const std::string& key) {
   erase_choice(chosen_, key);
   erase_choice(given_, key);
   erase_choice(questions_, key);
-}
-
-void Choices::not_simulated(const std::string& phrase) {
-  if (std::ranges::find(omissions_, phrase) == omissions_.end()) omissions_.push_back(phrase);
-}
-
-void Choices::unresolved(const std::string& name, const std::string& reason) {
-  if (std::ranges::none_of(unresolved_, [&](const std::string& each) { return each.starts_with(name + " "); }))
-    unresolved_.push_back(fmt::format("{} ({})", name, reason));
-}
-
-void Choices::without_effect(const std::string& name, const std::string& reason, bool mistake) {
-  const IneffectiveSetting setting{fmt::format("{} ({})", name, reason), mistake};
-  if (std::ranges::count(ineffective_, setting) == 0) ineffective_.push_back(setting);
-}
-
-void Choices::add_findings(const Choices& other) {
-  for (const std::string& phrase : other.omissions_) not_simulated(phrase);
-  unresolved_.insert(unresolved_.end(), other.unresolved_.begin(), other.unresolved_.end());
-  ineffective_.insert(ineffective_.end(), other.ineffective_.begin(), other.ineffective_.end());
-  remarks_.insert(remarks_.end(), other.remarks_.begin(), other.remarks_.end());
 }
 
 const std::string* Choices::find(const std::string& key) const {
@@ -119,7 +98,7 @@ std::vector<Choice> Choices::all() const {
 std::vector<std::string> Choices::guessed_keys() const {
   std::vector<std::string> keys;
   for (const Choice& choice : chosen_)
-    if (choice.basis == Basis::kGuessed && !choice.key.starts_with("expect.") && choice.key != "failures.mtbf")
+    if (choice.basis == config::Basis::kGuessed && !choice.key.starts_with("expect.") && choice.key != "failures.mtbf")
       keys.push_back(choice.key);
   std::stable_partition(keys.begin(), keys.end(),
                         [](const std::string& key) { return key == "job.busy" || key == "job.state"; });

@@ -6,31 +6,18 @@
 #include <string>
 #include <vector>
 
+#include "io/config/findings.h"
+#include "io/config/properties.h"
 #include "wavetank/option.h"
 
 namespace wavetank::imports {
 
-enum class Basis : uint8_t {
-  kRead,     ///< an input contains it
-  kDerived,  ///< it follows from the inputs, or is a default of the real system
-  kGuessed,  ///< no input determines it
-  kGiven,    ///< set on the command line
-  kMeasured  ///< a real run of the job has shown it
-};
-
 struct Choice {
   std::string key;    ///< of the scenario: "engine.checkpoint.interval"
   std::string value;  ///< as a scenario writes it
-  Basis basis = Basis::kGuessed;
+  config::Basis basis = config::Basis::kGuessed;
   std::string from;  ///< the place that it came from, or the reason
   friend bool operator==(const Choice&, const Choice&) = default;
-};
-
-/// A setting in the files that the real system does not use.
-struct IneffectiveSetting {
-  std::string text;  ///< its name, and the reason in parentheses
-  bool mistake;      ///< whoever wrote it probably expects an effect
-  friend bool operator==(const IneffectiveSetting&, const IneffectiveSetting&) = default;
 };
 
 /// A part of the real job, and what stands for it.
@@ -40,14 +27,14 @@ struct ImportedVertex {
 };
 
 /// Collects the result of an import. A setting on the command line overrides a chosen one.
-class Choices {
+class Choices : public config::Findings {
  public:
   Choices() = default;
   /// `given`: "KEY=VALUE" each.
   explicit Choices(std::span<const std::string> given);
 
   /// Replaces an earlier choice for `key`.
-  void choose(const std::string& key, const std::string& value, Basis basis, const std::string& from);
+  void choose(const std::string& key, const std::string& value, config::Basis basis, const std::string& from);
   /// Has no effect if `key` has a value or is asked for.
   void guess(const std::string& key, const std::string& value, const std::string& why);
   /// The same with the value that a scenario of version 2 assumes for `key`.
@@ -56,17 +43,6 @@ class Choices {
   void ask(const std::string& key, const std::string& example, const std::string& why);
   /// Removes a chosen or given value, or the question for it.
   void drop(const std::string& key);
-  /// Records a feature of the real job that the scenario leaves out, as a noun phrase.
-  void not_simulated(const std::string& phrase);
-  /// Records a setting that could change the verdict, and that the model lacks or the files leave open. Runs are
-  /// inconclusive until the scenario accepts `name`, which has no spaces.
-  void unresolved(const std::string& name, const std::string& reason);
-  /// Records a setting that is known to have no effect on the real job.
-  void without_effect(const std::string& name, const std::string& reason, bool mistake = true);
-  /// Adds all that `other` has recorded, except for values and questions.
-  void add_findings(const Choices& other);
-  /// Records a sentence for the user that is not about a difference between the job and the scenario.
-  void remark(std::string sentence) { remarks_.push_back(std::move(sentence)); }
 
   bool given(const std::string& key) const;
   bool has(const std::string& key) const { return find(key) != nullptr; }
@@ -85,10 +61,6 @@ class Choices {
   const std::vector<Choice>& questions() const { return questions_; }
   /// Fails with a list of the questions, if there are any.
   Result<void> answered() const;
-  const std::vector<std::string>& omissions() const { return omissions_; }
-  const std::vector<std::string>& unresolved_settings() const { return unresolved_; }
-  const std::vector<IneffectiveSetting>& ineffective_settings() const { return ineffective_; }
-  const std::vector<std::string>& remarks() const { return remarks_; }
 
  private:
   const std::string* find(const std::string& key) const;
@@ -96,10 +68,6 @@ class Choices {
   std::vector<Choice> given_;
   std::vector<Choice> chosen_;
   std::vector<Choice> questions_;
-  std::vector<std::string> omissions_;
-  std::vector<std::string> unresolved_;
-  std::vector<IneffectiveSetting> ineffective_;
-  std::vector<std::string> remarks_;
 };
 
 /// The position of a key in the scenario reference; for a key with a name of the job's own, that of its section.

@@ -55,7 +55,8 @@ Result<std::vector<std::string>> translate_setting(std::string_view system, cons
 
 /// Choice::from begins with the file and the line, if it has any.
 scenarios::RealValue located(const Choice& choice, const std::vector<std::string>& paths) {
-  scenarios::RealValue value{.key = choice.key, .value = choice.value, .guessed = choice.basis == Basis::kGuessed};
+  scenarios::RealValue value{
+      .key = choice.key, .value = choice.value, .guessed = choice.basis == config::Basis::kGuessed};
   for (size_t i = 0; i < paths.size(); ++i)
     if (const std::string prefix = escape::terminal(paths[i]) + ":"; choice.from.starts_with(prefix)) {
       value.file = i;
@@ -95,10 +96,10 @@ Result<scenarios::RealFiles> read_linked_files(std::string_view system, const sc
   Result<std::vector<scenarios::LinkedKey>> linked_keys = linked_keys_of(paths, *importer, *inputs, choices);
   if (!linked_keys) return tl::unexpected(linked_keys.error());
   files.keys = std::move(*linked_keys);
-  for (const IneffectiveSetting& setting : choices.ineffective_settings())
+  for (const config::IneffectiveSetting& setting : choices.ineffective_settings())
     if (setting.mistake) files.warnings.push_back("a linked setting has no effect: " + setting.text);
   for (const Choice& choice : choices.all())
-    if (choice.basis != Basis::kGiven) files.values.push_back(located(choice, paths));
+    if (choice.basis != config::Basis::kGiven) files.values.push_back(located(choice, paths));
   for (const Choice& question : choices.questions()) {
     scenarios::RealValue& value = files.values.emplace_back(located(question, paths));
     value.unreadable = question.from.substr(value.line != 0 ? question.from.find(": ") + 2 : 0);
@@ -158,10 +159,10 @@ void add_choices(const Choices& choices, const Choices& linked, ScenarioTree& tr
   const std::vector<Choice> supplied = linked.all();
   std::vector<Choice> own = choices.all();
   std::erase_if(own, [&](const Choice& choice) {
-    return choice.basis != Basis::kGiven && std::ranges::count(supplied, choice) != 0;
+    return choice.basis != config::Basis::kGiven && std::ranges::count(supplied, choice) != 0;
   });
   std::ranges::stable_sort(own, {}, [](const Choice& choice) {
-    return std::pair(choice.basis == Basis::kGiven, !mentions(choice.key, "*"));
+    return std::pair(choice.basis == config::Basis::kGiven, !mentions(choice.key, "*"));
   });
   for (const Choice& choice : own) tree.set(choice.key + "=" + choice.value);
   std::vector<std::string> guessed = choices.guessed_keys();

@@ -16,7 +16,7 @@ struct ImportSummary {
   std::vector<std::string> not_simulated;
   std::vector<std::string> remarks;
   std::vector<std::string> unresolved = {};
-  std::vector<IneffectiveSetting> without_effect = {};
+  std::vector<config::IneffectiveSetting> without_effect = {};
 };
 
 struct FileImport {
@@ -30,7 +30,7 @@ struct TestedJob;
 struct FileImportRequest {
   std::vector<std::string> paths;
   std::vector<std::string> settings;  ///< "KEY=VALUE", with scenario keys
-  Selection selection;
+  config::Selection selection;
   std::string output;                 ///< where the scenario will be
   bool link = false;                  ///< the scenario refers to the files for their settings
   const TestedJob* tested = nullptr;  ///< not null: the Flink job that the files configure

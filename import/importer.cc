@@ -6,70 +6,53 @@
 #include <algorithm>
 
 #include "env/text.h"
-#include "import/files/api_versions.h"
+#include "io/config/api_versions.h"
 
 namespace wavetank::imports {
 namespace {
 
-bool describes_job(const TextFile& file, const Importer& importer) {
+bool describes_job(const config::TextFile& file, const Importer& importer) {
   return !importer.graph_marker.empty() && mentions(file.text, importer.graph_marker);
 }
 
-/// A chart can name its values freely, so only the file's name and a few customary keys show them.
-bool looks_like_helm_values(const TextFile& file) {
-  if (!is_yaml(file)) return false;
-  return mentions(lower_case(file.base), "values") ||
-         std::ranges::any_of(lines_of(file.text), [](const std::string& line) {
-           return is_among(stripped(line.substr(0, line.find(':'))) + ":",
-                           "flinkVersion: flinkConfiguration: sparkConf: replicaCount: nameOverride: fullnameOverride: "
-                           "pullPolicy:");
-         });
-}
-
-tl::unexpected<Error> unrecognised(const TextFile& file, const Importer& importer) {
-  if (looks_like_helm_values(file))
-    return file.error(
-        0, "these look like Helm values, whose meaning depends on their chart; import the output of `helm template`");
+tl::unexpected<Error> unrecognised(const config::TextFile& file, const Importer& importer) {
+  if (const Result<void> rendered = config::refuse_helm_values(file); !rendered)
+    return tl::unexpected(rendered.error());
   for (const Importer& other : importers())
     if (describes_job(file, other) || other.recognises(file).value_or(false))
       return file.error(0, fmt::format("this looks like a file for `wavetank import {}`", other.name));
   return file.error(0, fmt::format("the file sets nothing for {}; expected {}", importer.name, importer.files));
 }
 
-Result<void> read_settings(const Importer& importer, std::vector<TextFile> files, RealInputs& inputs) {
-  for (const TextFile& file : files)
+Result<void> read_settings(const Importer& importer, std::vector<config::TextFile> files, RealInputs& inputs) {
+  for (const config::TextFile& file : files)
     if (const Result<bool> known = importer.recognises(file); !known || !*known)
       return known ? unrecognised(file, importer) : tl::unexpected(known.error());
-  for (const TextFile& file : inputs.pods.embedded) {
-    const Result<bool> known = importer.recognises(file);
-    if (known.value_or(false))
-      files.push_back(file);
-    else if (!known && (file.base.ends_with(".yaml") || file.base.ends_with(".yml") || !mentions(file.base, ".")))
-      inputs.findings.unresolved("embedded.file", known.error().message);
-    else
-      inputs.findings.not_simulated("the file that is embedded at " + file.place(0));
-  }
+  std::ranges::move(config::embedded_configuration(inputs.pods, importer.recognises, inputs.findings),
+                    std::back_inserter(files));
   return importer.resolve(files, inputs);
 }
 
-bool is_strimzi(const Resource& resource) { return is_among(resource.kind(), "Kafka KafkaNodePool KafkaTopic"); }
+bool is_strimzi(const config::Resource& resource) {
+  return is_among(resource.kind(), "Kafka KafkaNodePool KafkaTopic");
+}
 
 /// Whether `importer` reads `resource` whichever workload is selected.
-bool accompanies_workload(const Resource& resource, const Importer& importer) {
+bool accompanies_workload(const config::Resource& resource, const Importer& importer) {
   if (is_strimzi(resource)) return importer.name != "celery";
   if (resource.kind() == "FlinkSessionJob") return importer.name == "flink";
   return is_among(resource.kind(), "ConfigMap HorizontalPodAutoscaler ScaledObject");
 }
 
-Result<void> read_manifests(const Importer& importer, const std::vector<TextFile>& manifests,
-                            const Properties& variables, RealInputs& inputs) {
-  const Result<std::vector<Resource>> resources = resources_in(manifests);
+Result<void> read_manifests(const Importer& importer, const std::vector<config::TextFile>& manifests,
+                            const config::Properties& variables, RealInputs& inputs) {
+  const Result<std::vector<config::Resource>> resources = config::resources_in(manifests);
   if (!resources) return tl::unexpected(resources.error());
-  for (const Resource& resource : *resources)
+  for (const config::Resource& resource : *resources)
     if (accompanies_workload(resource, importer))
-      if (Result<void> known = check_api_version(resource); !known) return known;
+      if (Result<void> known = config::check_api_version(resource); !known) return known;
   if (Result<void> read = read_strimzi(*resources, inputs.topics); !read) return read;
-  Result<Pods> pods = read_pods(*resources, variables, inputs.selection, importer.workers);
+  Result<config::Pods> pods = config::read_pods(*resources, variables, inputs.selection, importer.workers);
   if (!pods) return tl::unexpected(pods.error());
   if (!manifests.empty() && pods->kind.empty() && pods->embedded.empty() &&
       std::ranges::none_of(*resources, is_strimzi))
@@ -87,7 +70,7 @@ Result<void> read_manifests(const Importer& importer, const std::vector<TextFile
 
 }  // namespace
 
-bool is_sql(const TextFile& file) {
+bool is_sql(const config::TextFile& file) {
   return std::ranges::any_of(lines_of(lower_case(file.text)), [](const std::string& line) {
     const std::string text = stripped(line);
     return text.starts_with("create ") || text.starts_with("insert ") || text.starts_with("select ") ||
@@ -95,11 +78,11 @@ bool is_sql(const TextFile& file) {
   });
 }
 
-bool is_environment_file(const TextFile& file) {
+bool is_environment_file(const config::TextFile& file) {
   return lower_case(file.base).ends_with(".env") || file.base.starts_with(".env.");
 }
 
-void read_environment_file(const TextFile& file, Properties& variables) {
+void read_environment_file(const config::TextFile& file, config::Properties& variables) {
   int number = 0;
   for (const std::string& whole : lines_of(file.text)) {
     const std::string line = stripped(whole.starts_with("export ") ? whole.substr(7) : whole);
@@ -119,27 +102,23 @@ std::span<const Importer> importers() {
   return kImporters;
 }
 
-void resolve_in_order(const std::vector<Property>& written, RealInputs& inputs) {
-  Properties latest;
-  for (const Property& property : written) latest.add(property);
-  for (const Property& option : inputs.pods.options) latest.add(option);
-  for (const auto& [name, property] : latest.all())
-    inputs.settings.add(resolved(property, inputs.pods.environment, latest));
+void resolve_in_order(const std::vector<config::Property>& written, RealInputs& inputs) {
+  inputs.settings.add_all(config::resolved_in_order(written, inputs.pods));
 }
 
 Result<RealInputs> read_inputs(const Importer& importer, const std::vector<std::string>& paths,
-                               const Selection& selection) {
+                               const config::Selection& selection) {
   RealInputs inputs{.selection = selection};
-  std::vector<TextFile> manifests;
-  std::vector<TextFile> configuration;
-  Properties variables;
+  std::vector<config::TextFile> manifests;
+  std::vector<config::TextFile> configuration;
+  config::Properties variables;
   for (const std::string& path : paths) {
-    Result<TextFile> file = read_text_file(path);
+    Result<config::TextFile> file = config::read_text_file(path);
     if (!file) return tl::unexpected(file.error());
     if (stripped(file->text).empty() && file->base != "__init__.py") return file->error(0, "the file is empty");
     if (is_environment_file(*file)) {
       read_environment_file(*file, variables);
-    } else if (is_manifest(*file)) {
+    } else if (config::is_manifest(*file)) {
       manifests.push_back(std::move(*file));
     } else if (describes_job(*file, importer)) {
       // A log of Kafka Streams can have both its settings and its topology.
@@ -151,7 +130,7 @@ Result<RealInputs> read_inputs(const Importer& importer, const std::vector<std::
       read_topics(*file, inputs.topics);
       inputs.copied.push_back(path);
     } else if (importer.name == "flink" && is_sql(*file)) {
-      inputs.sql = TextFile{file->name, (inputs.sql ? inputs.sql->text + ";" : "") + file->text};
+      inputs.sql = config::TextFile{file->name, (inputs.sql ? inputs.sql->text + ";" : "") + file->text};
     } else {
       configuration.push_back(std::move(*file));
     }

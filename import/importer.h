@@ -6,26 +6,28 @@
 #include <string>
 #include <vector>
 
-#include "import/files/pods.h"
 #include "import/files/topics.h"
 #include "import/job_draft.h"
+#include "import/property_choices.h"
+#include "io/config/json.h"
+#include "io/config/pods.h"
 #include "scenarios/linked_line.h"
 
 namespace wavetank::imports {
 
 /// The files of one import, sorted by their content.
 struct RealInputs {
-  Selection selection;
-  std::string name;     ///< of the application; "": unknown
-  Properties settings;  ///< those that the real system would use, with placeholders resolved
+  config::Selection selection;
+  std::string name;             ///< of the application; "": unknown
+  config::Properties settings;  ///< those that the real system would use, with placeholders resolved
   /// Settings that neither the system nor its framework reads, so that only the application's code can.
-  std::vector<Property> custom;
-  Pods pods;
+  std::vector<config::Property> custom;
+  config::Pods pods;
   KafkaTopics topics;
-  std::vector<TextFile> graphs;  ///< plans, topologies or progress reports
-  std::optional<TextFile> sql;
+  std::vector<config::TextFile> graphs;  ///< plans, topologies or progress reports
+  std::optional<config::TextFile> sql;
   std::vector<std::string> copied;     ///< the paths of graphs and topic descriptions, which a scenario cannot link
-  Choices findings;                    ///< what reading has left out, left open, or found to have no effect
+  config::Findings findings;           ///< what reading has left out, left open, or found to have no effect
   std::string_view also_printed = {};  ///< follows Importer::printed, for the framework that the files show
   /// How these files write each setting of the key table. Importer::resolve fills it in.
   std::vector<scenarios::LinkedLine> lines = {};
@@ -37,13 +39,13 @@ struct Importer {
   std::string_view files;    ///< the kinds that it reads, for people
   std::string_view example;  ///< arguments
   std::string_view printed;  ///< a sentence on how to get the settings from the running system
-  WorkerSigns workers;
+  config::WorkerSigns workers;
   std::string_view graph_marker;  ///< occurs in the file that describes the job; "": there is no such file
   /// Whether a file is configuration of this system. Fails if it is malformed.
-  Result<bool> (*recognises)(const TextFile& file);
+  Result<bool> (*recognises)(const config::TextFile& file);
   /// Fills in `inputs.settings` from such files, of which the embedded ones come last, and from the pods. Fails if the
   /// user must select a profile.
-  Result<void> (*resolve)(const std::vector<TextFile>& files, RealInputs& inputs);
+  Result<void> (*resolve)(const std::vector<config::TextFile>& files, RealInputs& inputs);
   /// Chooses what configuration files and manifests determine. `settings_from` repeats this step for every run.
   void (*choose_settings)(RealInputs& inputs, Choices& choices);
   /// Adds the job, its load and a fault.
@@ -57,16 +59,16 @@ Importer spark_importer();
 Importer celery_importer();
 std::span<const Importer> importers();
 
-bool is_sql(const TextFile& file);
+bool is_sql(const config::TextFile& file);
 /// Such a file has lines of NAME=VALUE.
-bool is_environment_file(const TextFile& file);
-void read_environment_file(const TextFile& file, Properties& variables);
+bool is_environment_file(const config::TextFile& file);
+void read_environment_file(const config::TextFile& file, config::Properties& variables);
 
 /// Fails for a file that is unreadable, malformed, or not of a kind that `importer` reads.
 Result<RealInputs> read_inputs(const Importer& importer, const std::vector<std::string>& paths,
-                               const Selection& selection);
+                               const config::Selection& selection);
 
 /// Sets `inputs.settings` to `written` and then the options of an operator's resource. A later property wins.
-void resolve_in_order(const std::vector<Property>& written, RealInputs& inputs);
+void resolve_in_order(const std::vector<config::Property>& written, RealInputs& inputs);
 
 }  // namespace wavetank::imports

@@ -71,7 +71,7 @@ std::string JobDraft::as_one(const Stream& from) {
   // The two sides of a join must have the same keys.
   for (const std::string& name : from)
     if (const std::string key = "job.operators." + name + ".key_by.group"; shuffles_.contains(name))
-      choices_.choose(key, "key", Basis::kDerived, "the key of the join");
+      choices_.choose(key, "key", config::Basis::kDerived, "the key of the join");
   if (from.size() == 1 && std::ranges::count(keyed_, from.front()) == 0 && unread_.erase(from.front()) != 0)
     return from.front();
   std::string name = add("operators", "join_input", with_equal_columns(from));
@@ -177,7 +177,7 @@ double JobDraft::choose_rates() {
       choices_.ask(sources_.size() == 1 ? "workload.rate" : key_of(source), "5k/s", "the input rate of " + source);
     else if (sources_.size() > 1)
       choices_.choose(key_of(source), format_option(Rate{left / open.size()}),
-                      open.size() == 1 ? Basis::kDerived : Basis::kGuessed,
+                      open.size() == 1 ? config::Basis::kDerived : config::Basis::kGuessed,
                       "an equal share of the rest of workload.rate");
   }
   if (sources_.size() > 1) choices_.drop("workload.rate");
@@ -237,7 +237,8 @@ void JobDraft::add_crash(const std::string& fault, Duration outage) {
   const double down = in_seconds(outage + choices_.value_of("faults.worker-dies.restart_after", 30_s)) + restore;
   const double busy = std::min(choices_.value_of("job.busy", Probability{}).ppb / 1e9, 0.9);
   const Duration duration = static_cast<int64_t>(std::ceil(std::min(down / (1 - busy), 1e6) / 60)) * 1_min;
-  choices_.choose("workload.duration", format_option(duration), Basis::kDerived, "for one failure and its recovery");
+  choices_.choose("workload.duration", format_option(duration), config::Basis::kDerived,
+                  "for one failure and its recovery");
   set("expect.converge_within", format_option(std::max(30_min, 2 * duration)));
 }
 

@@ -7,7 +7,7 @@
 
 #include "env/nearest.h"
 #include "env/text.h"
-#include "import/remaining.h"
+#include "io/config/remaining.h"
 
 namespace wavetank::imports {
 namespace {
@@ -32,10 +32,11 @@ std::string meant_key(const keys::KeyTable& table, const std::string& name, std:
 
 }  // namespace
 
-void take_misspelt_keys(std::string_view system, std::string_view prefixes, Properties& properties, Choices& choices) {
+void take_misspelt_keys(std::string_view system, std::string_view prefixes, config::Properties& properties,
+                        Choices& choices) {
   const keys::KeyTable& table = *keys::table_of(system);
   for (const auto& [name, property] : properties.remaining()) {
-    if (keys::find_real(system, name) != nullptr || !looks_like_a_setting(property)) continue;
+    if (keys::find_real(system, name) != nullptr || !config::looks_like_a_setting(property)) continue;
     const std::string meant = meant_key(table, name, prefixes);
     if (meant.empty()) continue;
     properties.take({name});

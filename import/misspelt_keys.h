@@ -3,12 +3,13 @@
 
 #include <string_view>
 
-#include "import/properties.h"
+#include "io/config/properties.h"
 
 namespace wavetank::imports {
 
 /// Takes each remaining property that is one letter away from a key of `system`, or is such a key after one of the
 /// space-separated `prefixes`. It is recorded as a mistake without effect, with the key that was probably meant.
-void take_misspelt_keys(std::string_view system, std::string_view prefixes, Properties& properties, Choices& choices);
+void take_misspelt_keys(std::string_view system, std::string_view prefixes, config::Properties& properties,
+                        Choices& choices);
 
 }  // namespace wavetank::imports

@@ -1,9 +1,8 @@
 // What the `wavetank` program adds to the library.
 #include "import/file_import.h"
-#include "import/flink/secrets.h"
 #include "program/commands.h"
-#include "real/application/terms.h"
-#include "real/spec/application.h"
+#include "program/model_runs/command.h"
+#include "program/model_runs/experiment.h"
 #include "systems/built_in.h"
 #include "systems/fidelity.h"
 #include "systems/search/search_spaces.h"
@@ -11,30 +10,32 @@
 #include "tuning/measure/metrics.h"
 
 namespace wavetank::cli {
+namespace {
+
+Program with_models(Program program) {
+  program.systems = systems::built_in_systems();
+  program.built_in = true;
+  program.commands = {import_command(), test_command(), tune_command(), compare_command(), verify_command()};
+  program.generate_scenario = [](uint64_t seed) {
+    return systems::traits_of(scenarios::default_system(systems::built_in_systems())).generate_job(seed);
+  };
+  program.search_space = systems::search_space_of;
+  program.explain = [of_tester = program.explain](const std::string& term) {
+    return term == "fidelity" ? systems::explain_fidelity()
+                              : tuning::explain_metric(term) + keys::explain_real_key(term) + of_tester(term);
+  };
+  program.run_real = [](const Request& request) {
+    return run_on_real_processes(request, run_models_on_real_processes);
+  };
+  return program;
+}
+
+}  // namespace
 
 const Program& built_in_program() {
   scenarios::use_real_systems(imports::built_in_real_systems());
-  static const Program kProgram{
-      .systems = systems::built_in_systems(),
-      .built_in = true,
-      .commands = {import_command(), test_command(), tune_command(), compare_command(), verify_command()},
-      .generate_scenario =
-          [](uint64_t seed) {
-            return systems::traits_of(scenarios::default_system(systems::built_in_systems())).generate_job(seed);
-          },
-      .search_space = systems::search_space_of,
-      .explain =
-          [](const std::string& term) {
-            return term == "fidelity" ? systems::explain_fidelity()
-                                      : tuning::explain_metric(term) + keys::explain_real_key(term) +
-                                            real::explain_application(term) + real::explain_check_or_cause(term);
-          },
-      .redact = [](std::string_view text) { return imports::redact(text); },
-      .describe_real = describe_real,
-      .run_real = run_on_real_processes,
-      .judge_record = judge_record_file,
-      .application = &real::application_kind(),
-  };
+  real::use_model_jobs(real::built_in_model_jobs());
+  static const Program kProgram = with_models(tester_program());
   return kProgram;
 }
 

@@ -22,9 +22,9 @@
 #include "io/output_file.h"
 #include "program/commands.h"
 #include "program/import_cost_run.h"
-#include "program/import_measurements.h"
 #include "program/import_text.h"
-#include "program/real_runs.h"
+#include "program/tester/import_measurements.h"
+#include "program/tester/real_runs.h"
 #include "scenarios/text/sources.h"
 
 namespace wavetank::cli {

@@ -8,7 +8,7 @@
 
 #include "cli/commands.h"
 #include "cli/run_one.h"
-#include "program/real_runs.h"
+#include "program/tester/real_runs.h"
 #include "real/flink/measurements.h"
 #include "real/reference/runtime.h"
 #include "scenarios/text/name.h"

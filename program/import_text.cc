@@ -13,7 +13,7 @@
 namespace wavetank::cli {
 namespace {
 
-using imports::Basis;
+using config::Basis;
 using imports::Choice;
 using reports::Ink;
 using reports::padded;
@@ -64,7 +64,7 @@ std::string render_import(const imports::ImportSummary& summary, const reports::
   if (!summary.not_simulated.empty()) text += "\n" + ink.doubt("Not simulated:") + "\n";
   for (const std::string& phrase : summary.not_simulated) text += "  - " + escape::terminal(phrase) + "\n";
   if (!summary.without_effect.empty()) text += "\nWithout effect:\n";
-  for (const imports::IneffectiveSetting& setting : summary.without_effect)
+  for (const config::IneffectiveSetting& setting : summary.without_effect)
     text += "  - " + escape::terminal(setting.text) + "\n";
   if (!summary.unresolved.empty())
     text += "\n" + ink.doubt("Unresolved (a run is inconclusive if it may reach one, and then names it):") + "\n";

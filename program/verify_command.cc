@@ -63,19 +63,19 @@ verify::Job job_in(const scenarios::Scenario& scenario, VerifyRequest& own, veri
 }
 
 /// Runs `task` on another thread, and shows its progress until it ends. After Ctrl-C, the result is an error.
-Result<verify::Verification> supervised(const std::function<Result<verify::Verification>(verify::Control&)>& task,
+Result<verify::Verification> supervised(const std::function<Result<verify::Verification>(records::Control&)>& task,
                                         const volatile std::sig_atomic_t& stop, bool live) {
   using namespace std::chrono_literals;
   const auto began = std::chrono::steady_clock::now();
   const auto elapsed = [&] {
     return Duration{std::chrono::nanoseconds(std::chrono::steady_clock::now() - began).count()};
   };
-  verify::Control control;
+  records::Control control;
   std::future<Result<verify::Verification>> running = std::async(std::launch::async, [&] { return task(control); });
   for (VerifyProgress progress(live); running.wait_for(50ms) != std::future_status::ready && stop == 0;)
     progress.update(control, elapsed());
   if (stop != 0) {
-    control.fail(verify::cancelled().value());
+    control.fail(records::cancelled().value());
     print_error("{}", interruption_text(control, elapsed()));
     // Only the reference and a request to a broker do not stop at once, and neither has a file with a name.
     if (running.wait_for(2s) != std::future_status::ready) ::_exit(kInterrupted);
@@ -93,9 +93,9 @@ Result<void> add_faults(const VerifyRequest& own, verify::Verification& verifica
     if (!time) return tl::unexpected(time.error());
     // A shard may have few records, and a fault may end the output.
     if (span && (*time < span->first - 1_min || *time > span->second + 1_min) && own.options.shards == 1)
-      return event_files::invalid(fmt::format("--fault-at {} is {}, but the data covers {}", text, to_iso8601(time->ns),
-                                              verify::Clock(verification).span()),
-                                  "check the unit and the time zone; a time without a zone is UTC");
+      return records::invalid(fmt::format("--fault-at {} is {}, but the data covers {}", text, to_iso8601(time->ns),
+                                          verify::Clock(verification).span()),
+                              "check the unit and the time zone; a time without a zone is UTC");
     verification.faults.push_back(*time);
   }
   std::ranges::sort(verification.faults);
@@ -143,7 +143,7 @@ int run_verify(VerifyRequest& own, Request request) {
     if (const Result<Time> time = parse_verify_time("--fault-at", text, std::pair<Time, Time>()); !time)
       return verify_failure(time.error());
 
-  const auto task = [&](verify::Control& control) {
+  const auto task = [&](records::Control& control) {
     if (!own.job.empty()) return verify::verify_by_job(job, options, control);
     if (!options.id.empty()) return verify::verify_by_id(options, control);
     return options.sql_file.empty() ? verify::verify_by_expected(options, control)

@@ -3,9 +3,9 @@
 
 #include "cli/options.h"
 #include "env/escape.h"
+#include "io/records/database.h"
+#include "io/secrets/url.h"
 #include "program/verify_request.h"
-#include "verify/sources/database.h"
-#include "verify/sources/url.h"
 
 namespace wavetank::cli {
 namespace {
@@ -103,9 +103,9 @@ void describe_verify_reading(CLI::App& command, VerifyRequest& own) {
 
 /// The literals of a query are data, and its dialect decides what a literal is, so none of a statement is kept.
 std::string shown_query(const std::string& value, bool redact) {
-  if (!redact || verify::is_table_name(value)) return value;
+  if (!redact || records::is_table_name(value)) return value;
   const std::string side = value.substr(0, value.find('=') + 1);
-  return (verify::is_table_name(side) ? side : "") + "(redacted)";
+  return (records::is_table_name(side) ? side : "") + "(redacted)";
 }
 
 std::string verify_command_line(const CLI::App& command, const VerifyRequest& own, bool paths) {
@@ -124,9 +124,9 @@ std::string verify_command_line(const CLI::App& command, const VerifyRequest& ow
       line += " " + name + " " + escape::shell(CLI::detail::join(option->results(), ","));
     else
       for (const std::string& value : option->results())
-        line +=
-            " " + name + " " +
-            escape::shell(name == "--query" ? shown_query(value, own.options.redact) : verify::without_password(value));
+        line += " " + name + " " +
+                escape::shell(name == "--query" ? shown_query(value, own.options.redact)
+                                                : secrets::without_password(value));
   }
   return line;
 }

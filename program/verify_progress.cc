@@ -12,14 +12,14 @@
 namespace wavetank::cli {
 namespace {
 
-const char* phase_name(verify::Control::Phase phase) {
+const char* phase_name(records::Control::Phase phase) {
   constexpr const char* kPhases[] = {"reading", "computing", "comparing"};
   return kPhases[static_cast<size_t>(phase)];
 }
 
 }  // namespace
 
-std::string interruption_text(const verify::Control& control, Duration elapsed) {
+std::string interruption_text(const records::Control& control, Duration elapsed) {
   return fmt::format("interrupted while {}, after {} in {}; there is no verdict, because it needs all records",
                      phase_name(control.phase), reports::counted(control.records, "record"), for_people(elapsed));
 }
@@ -28,7 +28,7 @@ VerifyProgress::~VerifyProgress() {
   if (shown_) std::fputs("\r\x1b[K", stderr);
 }
 
-std::string VerifyProgress::line(const verify::Control& control, Duration elapsed) const {
+std::string VerifyProgress::line(const records::Control& control, Duration elapsed) const {
   constexpr size_t kBarWidth = 20;
   const char* const phase = phase_name(phase_);
   const uint64_t records = control.records;
@@ -46,8 +46,8 @@ std::string VerifyProgress::line(const verify::Control& control, Duration elapse
                      for_people(std::max(left, 1_s)), reports::counted(records, "record"));
 }
 
-void VerifyProgress::update(const verify::Control& control, Duration elapsed) {
-  if (const verify::Control::Phase phase = control.phase; phase != phase_) {
+void VerifyProgress::update(const records::Control& control, Duration elapsed) {
+  if (const records::Control::Phase phase = control.phase; phase != phase_) {
     phase_ = phase;
     phase_began_ = elapsed;
   }

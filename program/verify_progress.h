@@ -3,13 +3,13 @@
 
 #include <string>
 
-#include "verify/control.h"
+#include "io/records/control.h"
 #include "wavetank/time.h"
 
 namespace wavetank::cli {
 
 /// How far an interrupted verification came.
-std::string interruption_text(const verify::Control& control, Duration elapsed);
+std::string interruption_text(const records::Control& control, Duration elapsed);
 
 class VerifyProgress {
  public:
@@ -19,15 +19,15 @@ class VerifyProgress {
   /// Removes the bar.
   ~VerifyProgress();
 
-  void update(const verify::Control& control, Duration elapsed);
+  void update(const records::Control& control, Duration elapsed);
 
  private:
-  std::string line(const verify::Control& control, Duration elapsed) const;
+  std::string line(const records::Control& control, Duration elapsed) const;
 
   bool live_;
   bool shown_ = false;
   Duration next_;
-  verify::Control::Phase phase_ = verify::Control::Phase::kReading;
+  records::Control::Phase phase_ = records::Control::Phase::kReading;
   Duration phase_began_;
 };
 

@@ -10,16 +10,16 @@
 #include <filesystem>
 
 #include "env/calendar.h"
-#include "oracle/events/byte_stream.h"
-#include "oracle/events/columns.h"
+#include "io/records/cells.h"
+#include "io/records/text/byte_stream.h"
+#include "io/records/text/columns.h"
 #include "program/verify_sources.h"
-#include "verify/sources/cells.h"
 #include "wavetank/option.h"
 
 namespace wavetank::cli {
 namespace {
 
-using event_files::invalid;
+using records::invalid;
 
 constexpr uint64_t kLeastVerifyMemory = 32'000'000;
 
@@ -66,15 +66,15 @@ Result<void> check_way(const VerifyRequest& own) {
   return {};
 }
 
-Result<void> parse_tolerance(std::string text, verify::Tolerance& tolerance) {
+Result<void> parse_tolerance(std::string text, records::Tolerance& tolerance) {
   if (text.empty()) return {};
   const bool relative = text.ends_with('%');
   if (relative) text.pop_back();
-  if (!verify::is_plain_number(text) || text.starts_with('-'))
+  if (!records::is_plain_number(text) || text.starts_with('-'))
     return invalid("--tolerance must be a number such as 0.005, or a percentage such as 0.01%");
   const double value = std::strtod(text.c_str(), nullptr);
   if (!std::isfinite(value)) return invalid("--tolerance is too large to be a number");
-  tolerance = relative ? verify::Tolerance{0, value / 100, false} : verify::Tolerance{value, 0, false};
+  tolerance = relative ? records::Tolerance{0, value / 100, false} : records::Tolerance{value, 0, false};
   return {};
 }
 
@@ -192,9 +192,9 @@ Result<verify::Limits> verify_limits(const VerifyRequest& own, verify::Limits li
 
 Result<Time> parse_verify_time(std::string_view option, const std::string& text,
                                const std::optional<std::pair<Time, Time>>& span) {
-  if (const Result<int64_t> ns = event_files::TimeColumn({}).parse(text)) return Time{*ns};
+  if (const Result<int64_t> ns = records::TimeColumn({}).parse(text)) return Time{*ns};
   if (span) {
-    const Result<int64_t> ns = event_files::TimeColumn({}).parse(to_iso8601(span->first.ns).substr(0, 11) + text);
+    const Result<int64_t> ns = records::TimeColumn({}).parse(to_iso8601(span->first.ns).substr(0, 11) + text);
     constexpr Duration kDay = 1_min * 1440;
     if (ns) return Time{*ns} < span->first && Time{*ns} + kDay <= span->second ? Time{*ns} + kDay : Time{*ns};
   }

@@ -8,16 +8,16 @@
 #include <filesystem>
 #include <set>
 
-#include "oracle/events/columns.h"
-#include "verify/sources/database.h"
-#include "verify/sources/kafka.h"
+#include "io/records/database.h"
+#include "io/records/kafka.h"
+#include "io/records/text/columns.h"
+#include "io/secrets/url.h"
 #include "verify/sources/listing.h"
-#include "verify/sources/url.h"
 
 namespace wavetank::cli {
 namespace {
 
-using event_files::invalid;
+using records::invalid;
 
 /// A path may contain "=" too: date=2024-05-03/part-0.csv.
 bool starts_with_name(const std::string& text) {
@@ -30,10 +30,10 @@ bool starts_with_name(const std::string& text) {
 
 Result<verify::Address> parse_location(std::string location) {
   if (location.starts_with("jdbc:")) location.erase(0, std::string_view("jdbc:").size());
-  if (verify::is_kafka_address(location)) {
-    if (const auto address = verify::parse_kafka_address(location); !address) return tl::unexpected(address.error());
-  } else if (verify::is_postgres_address(location)) {
-    if (const Result<void> checked = verify::check_user_info(location); !checked)
+  if (records::is_kafka_address(location)) {
+    if (const auto address = records::parse_kafka_address(location); !address) return tl::unexpected(address.error());
+  } else if (records::is_postgres_address(location)) {
+    if (const Result<void> checked = secrets::check_user_info(location); !checked)
       return tl::unexpected(checked.error());
   } else if (location.find("password=") != std::string::npos && location.find("://") == std::string::npos) {
     return invalid("a database needs a URL", "write postgresql://USER@HOST:PORT/DATABASE");
@@ -89,7 +89,7 @@ Result<void> apply_settings(VerifyRequest& own) {
   std::vector<std::string> schemas;
   for (const std::string& text : own.avro_schemas) {
     const size_t equals = text.find('=');
-    const std::optional<uint64_t> id = event_files::plain_integer(text.substr(0, equals));
+    const std::optional<uint64_t> id = records::plain_integer(text.substr(0, equals));
     if (equals != std::string::npos && id && *id <= UINT32_MAX)
       options.kafka.avro_schemas[static_cast<uint32_t>(*id)] = text.substr(equals + 1);
     else
@@ -101,19 +101,19 @@ Result<void> apply_settings(VerifyRequest& own) {
   apply_setting(own.orders, &verify::Address::order, options);
   for (const std::string& text : own.headers)
     if (const std::string line = text.substr(text.find('=') + 1);
-        line != "auto" && line != "none" && event_files::plain_integer(line).value_or(0) == 0)
+        line != "auto" && line != "none" && records::plain_integer(line).value_or(0) == 0)
       return invalid(fmt::format("--header must be a line number, none or auto, not '{}'", line));
   const std::string& registry = options.kafka.schema_registry;
   if (registry.empty()) return {};
   if (!registry.starts_with("http://") && !registry.starts_with("https://"))
     return invalid("--schema-registry must start with http:// or https://");
-  return verify::check_user_info(registry);
+  return secrets::check_user_info(registry);
 }
 
 /// Equal for two names of one file, and for one query in one database.
 std::string identity_of(const verify::Address& address) {
-  const std::string file = verify::sqlite_file(address.location);
-  const std::string query = verify::is_database(address.location) ? verify::select_statement(address.query) : "";
+  const std::string file = records::sqlite_file(address.location);
+  const std::string query = records::is_database(address.location) ? records::select_statement(address.query) : "";
   struct stat status {};
   if (::stat((file.empty() ? address.location : file).c_str(), &status) != 0) return address.location + "\n" + query;
   return fmt::format("{}:{}\n{}", status.st_dev, status.st_ino, query);
@@ -130,9 +130,9 @@ Result<void> check_distinct(const verify::Options& options) {
       const std::string identity = identity_of(part.address);
       if ((output || location == "-") && others.contains(identity))
         return invalid(fmt::format("{} is given twice; the output must be compared with other data",
-                                   verify::without_password(location)));
+                                   secrets::without_password(location)));
       if (!output || location == "-") others.insert(identity);
-      databases += verify::is_database(location) ? 1 : 0;
+      databases += records::is_database(location) ? 1 : 0;
       query |= !part.address.query.empty();
     }
     return {};
@@ -166,7 +166,7 @@ std::vector<std::string> files_read_by(const verify::Options& options) {
   for (const auto& [id, file] : options.kafka.avro_schemas) files.push_back(file);
   const auto add = [&](const verify::Dataset& dataset) {
     for (const verify::Address& address : dataset.addresses) {
-      const std::string database = verify::sqlite_file(address.location);
+      const std::string database = records::sqlite_file(address.location);
       files.insert(files.end(), {address.avro_schema, database, database.empty() ? "" : database + "-wal"});
       const verify::Listing listing = verify::list_parts({"", {address}}).value_or(verify::Listing{});
       for (const verify::Part& part : listing.parts)

@@ -7,10 +7,9 @@
 
 #include "scenarios/result.h"
 #include "scenarios/scenario.h"
+#include "scenarios/text/document.h"
 
 namespace wavetank::scenarios {
-
-struct Node;
 
 /// How the real system is operated.
 struct OperatingFacts {

@@ -10,13 +10,14 @@
 #include <string_view>
 #include <vector>
 
+#include "io/records/kafka_options.h"
+#include "io/records/messages.h"
+#include "io/records/numbers.h"
 #include "verify/result/verification.h"
 #include "verify/result/wording.h"
 #include "wavetank/hash.h"
 
 namespace wavetank::verify {
-
-class Messages;
 
 /// Where records are, with the settings that may differ between the two sides. An empty setting is the default.
 struct Address {
@@ -28,7 +29,7 @@ struct Address {
   std::string order;        ///< the field that orders the updates of a key, or kReadingOrder
   std::string avro_schema;  ///< a file
   /// What a real run has recorded, in place of asking the brokers or PostgreSQL: the topic, or the rows as JSON lines.
-  std::function<std::unique_ptr<Messages>()> stored_topic = {};
+  std::function<std::unique_ptr<records::Messages>()> stored_topic = {};
   std::shared_ptr<std::string> stored_rows = {};
 };
 inline constexpr std::string_view kReadingOrder = "read";
@@ -49,22 +50,7 @@ struct Reading {
   bool skip_bad_lines = false;
 };
 
-/// Numbers that are not both integers are equal if they differ by at most one of these.
-struct Tolerance {
-  double absolute = 0;
-  double relative = 1e-9;
-  bool is_default = true;  ///< then it applies only to the rounding errors of doubles; see rows/numbers.h
-};
-
 enum class ValueType : uint8_t { kText, kNumber, kTime, kBoolean };
-
-struct KafkaOptions {
-  std::string properties_file;
-  std::string group;                             ///< whose committed offsets limit the input; it is never joined
-  Duration timeout = 15_s;                       ///< also for a schema registry and a database
-  std::string schema_registry;                   ///< a URL, which may hold a password
-  std::map<uint32_t, std::string> avro_schemas;  ///< files, by schema id
-};
 
 struct Options {
   std::vector<Dataset> inputs;
@@ -87,7 +73,7 @@ struct Options {
   std::optional<Duration> window;              ///< the distance between two window ends
   Duration grace;                              ///< how long after its end a window closes
   bool allow_late = true;                      ///< a record that may be late need not count
-  Tolerance tolerance;
+  records::Tolerance tolerance;
   std::string duckdb = "duckdb";
 
   std::map<std::string, ValueType> types;  ///< of compared fields or columns, where their values must not decide
@@ -98,7 +84,7 @@ struct Options {
   std::string committed;  ///< a file with a consumer group's offsets, or "0:120,1:97"
 
   Reading reading;
-  KafkaOptions kafka;
+  records::KafkaOptions kafka;
   uint64_t memory = 1'000'000'000;
   std::string temp_dir;
   uint32_t shard = 1;  ///< from 1

@@ -3,7 +3,7 @@
 
 #include "env/text.h"
 #include "import/files/topics.h"
-#include "import/remaining.h"
+#include "io/config/remaining.h"
 
 namespace wavetank::imports {
 namespace {
@@ -26,12 +26,13 @@ constexpr keys::RealKey kBrokerKeys[] = {
     {"kafka.transaction_sweep_interval", "transaction.abort.timed.out.transaction.cleanup.interval.ms", Form::kMillis},
     {"kafka.segment_size", "log.segment.bytes", Form::kBytes}};
 
-void add_node_pool(const Resource& pool, Properties& brokers) {
-  Properties fields;
-  for (const Property& field : flattened(pool.at("spec"), pool.file)) fields.add(field);
-  std::optional<Property> replicas = fields.find({"replicas"});
+void add_node_pool(const config::Resource& pool, config::Properties& brokers) {
+  config::Properties fields;
+  for (const config::Property& field : config::flattened(pool.at("spec"), pool.file)) fields.add(field);
+  std::optional<config::Property> replicas = fields.find({"replicas"});
   if (!replicas || !mentions(fields.value("roles"), "broker")) return;
-  if (const std::optional<Property> earlier = brokers.find({"brokers"}); earlier && earlier->key == replicas->key) {
+  if (const std::optional<config::Property> earlier = brokers.find({"brokers"});
+      earlier && earlier->key == replicas->key) {
     const long own = std::strtol(replicas->value.substr(0, 6).c_str(), nullptr, 10);
     const long others = std::strtol(earlier->value.substr(0, 6).c_str(), nullptr, 10);
     if (own == 0 || others == 0) replicas->unknown = "is not a positive number in each node pool";
@@ -42,21 +43,22 @@ void add_node_pool(const Resource& pool, Properties& brokers) {
 
 }  // namespace
 
-Result<void> read_strimzi(const std::vector<Resource>& all, KafkaTopics& topics) {
-  for (const Resource& resource : all) {
+Result<void> read_strimzi(const std::vector<config::Resource>& all, KafkaTopics& topics) {
+  for (const config::Resource& resource : all) {
     if (resource.kind() != "Kafka") continue;
     if (!topics.broker_settings.all().empty())
       return resource.file.error(resource.root.line, "this is a second Kafka cluster; give only the job's");
-    for (const Property& setting : flattened(resource.at("spec.kafka.config"), resource.file))
+    for (const config::Property& setting : config::flattened(resource.at("spec.kafka.config"), resource.file))
       topics.broker_settings.add(setting);
     resource.copy(resource.root, "spec.kafka.replicas", "brokers", topics.broker_settings);
   }
-  for (const Resource& resource : all) {
+  for (const config::Resource& resource : all) {
     if (resource.kind() == "KafkaNodePool") add_node_pool(resource, topics.broker_settings);
     if (resource.kind() != "KafkaTopic") continue;
     const std::string& name = resource.at("spec.topicName").text;
-    Properties& topic = topics.by_name[name.empty() ? resource.name() : name];
-    for (const Property& setting : flattened(resource.at("spec.config"), resource.file)) topic.add(setting);
+    config::Properties& topic = topics.by_name[name.empty() ? resource.name() : name];
+    for (const config::Property& setting : config::flattened(resource.at("spec.config"), resource.file))
+      topic.add(setting);
     resource.copy(resource.root, "spec.partitions", "PartitionCount", topic);
     resource.copy(resource.root, "spec.replicas", "ReplicationFactor", topic);
   }
@@ -64,11 +66,11 @@ Result<void> read_strimzi(const std::vector<Resource>& all, KafkaTopics& topics)
 }
 
 void choose_brokers(const KafkaTopics& topics, Choices& choices, bool has_coordinators) {
-  Properties settings = topics.broker_settings;
+  config::Properties settings = topics.broker_settings;
   if (settings.all().empty()) return;
-  choices.choose("cluster.replication", "kafka", Basis::kDerived, "the brokers are Kafka's");
+  choices.choose("cluster.replication", "kafka", config::Basis::kDerived, "the brokers are Kafka's");
   for (const keys::RealKey& row : kBrokerKeys)
-    if (const std::optional<Property> setting = settings.take({std::string(row.real)}))
+    if (const std::optional<config::Property> setting = settings.take({std::string(row.real)}))
       import_property(row, *setting, choices);
   const std::string least = std::to_string(choices.value_of("cluster.min_in_sync", 1u));
   choices.guess("cluster.replicas", "1",
@@ -81,8 +83,8 @@ void choose_brokers(const KafkaTopics& topics, Choices& choices, bool has_coordi
   settings.take({"group.consumer.session.timeout.ms", "group.consumer.heartbeat.interval.ms"});
   const std::string harmless =
       "group.m??.session.timeout.ms share.* auto.leader.rebalance.enable=true transaction.state.log.min.isr=" + least;
-  account_for_remaining({.title = "broker", .harmless = harmless, .decisive = "log.flush.* auto.leader.rebalance.*"},
-                        settings, choices);
+  config::account_for_remaining(
+      {.title = "broker", .harmless = harmless, .decisive = "log.flush.* auto.leader.rebalance.*"}, settings, choices);
 }
 
 }  // namespace wavetank::imports

@@ -10,7 +10,8 @@
 
 #include "env/escape.h"
 #include "env/text.h"
-#include "import/remaining.h"
+#include "io/config/remaining.h"
+#include "io/config/units.h"
 #include "systems/advice/production_defaults.h"
 
 namespace wavetank::imports {
@@ -34,7 +35,7 @@ uint32_t group_hash(const std::string& group) {
 
 /// The model numbers the brokers from 1, in the order of their ids.
 void choose_group_coordinator(const KafkaTopics& topics, const std::string& group, Choices& choices) {
-  const std::map<std::string, Property>& leaders = topics.group_coordinators;
+  const std::map<std::string, config::Property>& leaders = topics.group_coordinators;
   if (group.empty() || leaders.empty()) return;
   const auto leader = leaders.find(std::to_string(group_hash(group) % leaders.size()));
   if (leader == leaders.end()) return;
@@ -43,13 +44,13 @@ void choose_group_coordinator(const KafkaTopics& topics, const std::string& grou
     return std::pair(other.size(), other) <= std::pair(id.size(), id);
   });
   if (number <= choices.value_of("cluster.brokers", 0u))
-    choices.choose("kafka.group_coordinator", std::to_string(number), Basis::kDerived,
+    choices.choose("kafka.group_coordinator", std::to_string(number), config::Basis::kDerived,
                    leader->second.place + ": the group's partition of __consumer_offsets");
 }
 
 }  // namespace
 
-void read_topics(const TextFile& file, KafkaTopics& topics) {
+void read_topics(const config::TextFile& file, KafkaTopics& topics) {
   int number = 0;
   for (const std::string& line : lines_of(file.text)) {
     const std::string place = file.place(++number);
@@ -67,7 +68,7 @@ void read_topics(const TextFile& file, KafkaTopics& topics) {
         field("Topic") == kCoordinatorTopics[0].topic && !replicas.empty())
       topics.group_coordinators[field("Partition")] = {"Replicas", replicas.substr(0, replicas.find(',')), place};
     if (field("PartitionCount").empty() || field("Topic").starts_with('_')) continue;
-    Properties& topic = topics.by_name[field("Topic")];
+    config::Properties& topic = topics.by_name[field("Topic")];
     for (const char* label : {"PartitionCount", "ReplicationFactor"}) topic.add({label, field(label), place});
     for (const std::string& setting : words_of(field("Configs"), ","))
       if (const size_t equals = setting.find('='); equals != std::string::npos)
@@ -77,10 +78,10 @@ void read_topics(const TextFile& file, KafkaTopics& topics) {
 
 void choose_coordinators(const KafkaTopics& topics, const std::string& group, Choices& choices) {
   if (!topics.group_coordinators.empty() && !topics.broker_settings.find({"brokers"}))
-    choices.choose("cluster.brokers", std::to_string(topics.brokers.size()), Basis::kDerived,
+    choices.choose("cluster.brokers", std::to_string(topics.brokers.size()), config::Basis::kDerived,
                    "the brokers that hold replicas");
   for (const CoordinatorTopic& own : kCoordinatorTopics) {
-    std::optional<Property> factor = topics.coordinator_topics.find({std::string(own.replicas.real)});
+    std::optional<config::Property> factor = topics.coordinator_topics.find({std::string(own.replicas.real)});
     if (!factor) factor = topics.broker_settings.find({std::string(own.replicas.real)});
     if (!factor) continue;
     import_property(own.replicas, *factor, choices);
@@ -94,19 +95,19 @@ void choose_coordinators(const KafkaTopics& topics, const std::string& group, Ch
 bool choose_topic(const KafkaTopics& topics, const std::string& topic, const std::string& vertex, Choices& choices) {
   const auto found = topics.by_name.find(topic);
   if (found == topics.by_name.end()) return false;
-  Properties fields = found->second;
+  config::Properties fields = found->second;
   const auto read = [&](const std::string& key, const char* name) {
-    if (const std::optional<Property> field = fields.take({name}))
+    if (const std::optional<config::Property> field = fields.take({name}))
       import_property({key, name, keys::Form::kCount}, *field, choices);
   };
   read(vertex + ".partitions", "PartitionCount");
   if (!vertex.starts_with("job.sources.")) return true;
   const bool guessed = std::ranges::count(choices.guessed_keys(), "cluster.replicas") != 0;
   const uint32_t earlier = guessed ? 0 : choices.value_of("cluster.replicas", 0u);
-  if (const std::optional<Property> unclean = fields.take({"unclean.leader.election.enable"}))
+  if (const std::optional<config::Property> unclean = fields.take({"unclean.leader.election.enable"}))
     import_property({"kafka.unclean_election", unclean->key, keys::Form::kBoolean}, *unclean, choices);
-  if (const std::optional<Property> retention = fields.find({"retention.ms"});
-      retention && keys::parse_real_duration(retention->value).value_or(60_min) < 60_min)
+  if (const std::optional<config::Property> retention = fields.find({"retention.ms"});
+      retention && config::parse_real_duration(retention->value).value_or(60_min) < 60_min)
     choices.unresolved(retention->key, retention->place + ": an outage can outlast it; see engine.retention; it is " +
                                            stripped(retention->value));
   read("cluster.replicas", "ReplicationFactor");
@@ -115,21 +116,22 @@ bool choose_topic(const KafkaTopics& topics, const std::string& topic, const std
   if (earlier != 0 && earlier != replicas) choices.not_simulated("topics with different replication factors");
   if (!topics.broker_settings.find({"brokers"}) && choices.has("cluster.replicas"))
     choices.choose("cluster.brokers", std::to_string(std::max<size_t>(topics.brokers.size(), replicas)),
-                   Basis::kDerived, "the brokers that hold replicas");
-  choices.choose("cluster.replication", "kafka", Basis::kDerived, "the topics are Kafka's");
-  account_for_remaining({.title = "topic", .harmless = "*.throttled.replicas", .decisive = "flush.*"}, fields, choices);
+                   config::Basis::kDerived, "the brokers that hold replicas");
+  choices.choose("cluster.replication", "kafka", config::Basis::kDerived, "the topics are Kafka's");
+  config::account_for_remaining({.title = "topic", .harmless = "*.throttled.replicas", .decisive = "flush.*"}, fields,
+                                choices);
   return true;
 }
 
 void choose_unnamed_input(const KafkaTopics& topics, const std::string& vertex, Choices& choices) {
-  std::map<std::string, Properties> inputs = topics.by_name;
+  std::map<std::string, config::Properties> inputs = topics.by_name;
   // Kafka Streams creates these itself.
   std::erase_if(inputs, [](const auto& topic) {
     return topic.first.ends_with("-changelog") || topic.first.ends_with("-repartition");
   });
   if (inputs.empty()) return;
   // As numbers without leading zeros compare.
-  const auto shape = [](const std::pair<const std::string, Properties>& topic) {
+  const auto shape = [](const std::pair<const std::string, config::Properties>& topic) {
     std::vector<std::pair<size_t, std::string>> counts;
     for (const char* name : {"ReplicationFactor", "min.insync.replicas", "PartitionCount"})
       counts.emplace_back(topic.second.value(name).size(), topic.second.value(name));
@@ -151,7 +153,7 @@ void guess_replication(double bytes_per_second, Choices& choices) {
                 (usual == 3 ? "the usual factor; " : "one on each broker; ") + source);
   const uint32_t replicas = choices.value_of("cluster.replicas", 1u);
   choices.guess("cluster.brokers", std::to_string(systems::production_brokers(bytes_per_second, replicas)), source);
-  if (replicas > 1) choices.choose("cluster.replication", "kafka", Basis::kDerived, "the topics are Kafka's");
+  if (replicas > 1) choices.choose("cluster.replication", "kafka", config::Basis::kDerived, "the topics are Kafka's");
   if (replicas == 1 && !choices.given("cluster.replicas"))
     choices.remark(
         "Warning: the topics have one replica. A partition is unavailable while its broker is down, and is lost with "
@@ -162,7 +164,7 @@ void guess_replication(double bytes_per_second, Choices& choices) {
 void limit_min_in_sync(Choices& choices) {
   if (const uint32_t replicas = choices.value_of("cluster.replicas", 0u);
       replicas != 0 && choices.value_of("cluster.min_in_sync", 1u) > replicas)
-    choices.choose("cluster.min_in_sync", std::to_string(replicas), Basis::kDerived,
+    choices.choose("cluster.min_in_sync", std::to_string(replicas), config::Basis::kDerived,
                    "min.insync.replicas exceeds the replicas; Kafka 4.0 lowers it, and old brokers refuse acks=all");
 }
 

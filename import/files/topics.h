@@ -6,23 +6,25 @@
 #include <string>
 #include <vector>
 
-#include "import/files/resource.h"
+#include "import/property_choices.h"
+#include "io/config/resource.h"
 
 namespace wavetank::imports {
 
 struct KafkaTopics {
   /// By topic: "PartitionCount", "ReplicationFactor" and the topic's configuration.
-  std::map<std::string, Properties> by_name;
-  std::set<std::string> brokers;  ///< the ids of those that hold a replica
-  Properties broker_settings;     ///< and their number as "brokers"
-  Properties coordinator_topics;  ///< their described replication factors, under the names of the brokers' settings
+  std::map<std::string, config::Properties> by_name;
+  std::set<std::string> brokers;       ///< the ids of those that hold a replica
+  config::Properties broker_settings;  ///< and their number as "brokers"
+  config::Properties
+      coordinator_topics;  ///< their described replication factors, under the names of the brokers' settings
   /// By partition of __consumer_offsets: the id of its preferred leader.
-  std::map<std::string, Property> group_coordinators;
+  std::map<std::string, config::Property> group_coordinators;
 };
 
-void read_topics(const TextFile& file, KafkaTopics& topics);
+void read_topics(const config::TextFile& file, KafkaTopics& topics);
 /// Reads the kinds Kafka, KafkaNodePool and KafkaTopic. Fails if there are two clusters.
-Result<void> read_strimzi(const std::vector<Resource>& all, KafkaTopics& topics);
+Result<void> read_strimzi(const std::vector<config::Resource>& all, KafkaTopics& topics);
 
 /// Chooses what `broker_settings` determine. A topic's own settings replace them later. With `has_coordinators`, it
 /// leaves their topics to choose_coordinators().

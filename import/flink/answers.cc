@@ -8,17 +8,19 @@
 
 namespace wavetank::imports {
 
-void Answers::add(const std::string& path, const Json& response) { by_path_[path] = redact(response, credentials_); }
+void Answers::add(const std::string& path, const config::Json& response) {
+  by_path_[path] = redact_response(response, credentials_);
+}
 
 Result<void> Answers::add(const std::string& path, std::string_view text, const std::string& place) {
-  const Result<Json> response = Json::parse(text, place);
+  const Result<config::Json> response = config::Json::parse(text, place);
   if (!response) return tl::unexpected(response.error());
   add(path, *response);
   return {};
 }
 
-std::vector<Json> Answers::find_all(std::string_view path) const {
-  std::vector<Json> found;
+std::vector<config::Json> Answers::find_all(std::string_view path) const {
+  std::vector<config::Json> found;
   const std::string with_query = std::string(path) + "?";
   for (auto at = by_path_.lower_bound(with_query); at != by_path_.end() && at->first.starts_with(with_query); ++at)
     found.push_back(at->second);
@@ -26,9 +28,9 @@ std::vector<Json> Answers::find_all(std::string_view path) const {
   return found;
 }
 
-Json Answers::find(std::string_view path) const {
-  const std::vector<Json> found = find_all(path);
-  return found.empty() ? Json() : found.front();
+config::Json Answers::find(std::string_view path) const {
+  const std::vector<config::Json> found = find_all(path);
+  return found.empty() ? config::Json() : found.front();
 }
 
 tl::unexpected<Error> response_too_large(const std::string& place) {

@@ -28,13 +28,14 @@ void choose_store(const FlinkCheckpoints& real, const UsualCheckpoint& usual, Fl
   };
   const double bits =
       8 * (usual.written_bytes != 0 ? static_cast<double>(usual.written_bytes) : bytes) / in_seconds(storing);
-  choices.choose("cluster.store_disk.write", bandwidth(kWriteHeadroom * bits), Basis::kDerived,
+  choices.choose("cluster.store_disk.write", bandwidth(kWriteHeadroom * bits), config::Basis::kDerived,
                  "twice the rate of the observed uploads");
   if (real.restoring && *real.restoring > 0_s)
-    choices.choose("cluster.store_disk.read", bandwidth(8 * bytes / in_seconds(*real.restoring)), Basis::kDerived,
-                   "state_size / time in INITIALIZING at the last restore");
+    choices.choose("cluster.store_disk.read", bandwidth(8 * bytes / in_seconds(*real.restoring)),
+                   config::Basis::kDerived, "state_size / time in INITIALIZING at the last restore");
   else
-    choices.choose("cluster.store_disk.read", bandwidth(bits), Basis::kGuessed, "the rate of the observed uploads");
+    choices.choose("cluster.store_disk.read", bandwidth(bits), config::Basis::kGuessed,
+                   "the rate of the observed uploads");
 }
 
 engine::CheckpointConfig default_checkpoint_costs(const FlinkChoices& choices) {
@@ -52,7 +53,7 @@ void choose_folded_costs(double tasks_as_one, FlinkChoices& choices) {
     if (cost.ps != 0)
       choices.choose(key,
                      format_option(CpuTime{std::max(1ll, std::llround(static_cast<double>(cost.ps) / tasks_as_one))}),
-                     Basis::kDerived, fmt::format("the default, shared among {:.3g} tasks", tasks_as_one));
+                     config::Basis::kDerived, fmt::format("the default, shared among {:.3g} tasks", tasks_as_one));
 }
 
 void choose_observations(const FlinkJob& job, FlinkChoices& choices) {
@@ -64,9 +65,9 @@ void choose_observations(const FlinkJob& job, FlinkChoices& choices) {
   if (!usual || is_other_job || job.checkpoints->interval == 0_s) return;
   const std::string key = "engine.checkpoint.observed.";
   const std::string from = fmt::format("/checkpoints: the mean of {}", counted(usual->count, "checkpoint"));
-  choices.choose(key + "interval", format_option(job.checkpoints->interval), Basis::kRead,
+  choices.choose(key + "interval", format_option(job.checkpoints->interval), config::Basis::kRead,
                  "/checkpoints/config: interval");
-  choices.choose(key + "duration", format_option(usual->duration - usual->barrier_wait), Basis::kDerived,
+  choices.choose(key + "duration", format_option(usual->duration - usual->barrier_wait), config::Basis::kDerived,
                  "/checkpoints: history");
   if (usual->barrier_wait != 0_s)
     choices.not_simulated(
@@ -74,13 +75,13 @@ void choose_observations(const FlinkJob& job, FlinkChoices& choices) {
                     for_people(usual->barrier_wait)));
   if (!choices.value_of("engine.checkpoint.incremental", false)) return;
   if (usual->sync.value_or(0_s) > 0_s)
-    choices.choose(key + "sync", format_option(usual->sync.value_or(0_s)), Basis::kDerived,
+    choices.choose(key + "sync", format_option(usual->sync.value_or(0_s)), config::Basis::kDerived,
                    "/checkpoints/details: checkpoint_duration.sync");
   const uint64_t size = std::min(usual->written_bytes, job.checkpoints->state_bytes);
   if (size == 0 || !choices.has("job.state")) return;
-  choices.choose(key + "size", size_text(size), Basis::kDerived, from);
+  choices.choose(key + "size", size_text(size), config::Basis::kDerived, from);
   if (usual->flushed_bytes != 0)
-    choices.choose(key + "flushed", size_text(std::min(usual->flushed_bytes, size)), Basis::kDerived,
+    choices.choose(key + "flushed", size_text(std::min(usual->flushed_bytes, size)), config::Basis::kDerived,
                    "checkpointed_size without a compaction");
 }
 
@@ -93,8 +94,8 @@ void keep_assumed_flush(FlinkChoices& choices) {
     return;
   const engine::CheckpointConfig usual = default_checkpoint_costs(choices);
   const std::string from = "RocksDB's usual flush; the job's own was not measured";
-  choices.choose("engine.checkpoint.sync_time", format_option(usual.sync_time), Basis::kGuessed, from);
-  choices.choose("engine.checkpoint.sync_cost", format_option(usual.sync_cost), Basis::kGuessed, from);
+  choices.choose("engine.checkpoint.sync_time", format_option(usual.sync_time), config::Basis::kGuessed, from);
+  choices.choose("engine.checkpoint.sync_cost", format_option(usual.sync_cost), config::Basis::kGuessed, from);
 }
 
 }  // namespace
@@ -109,12 +110,12 @@ void choose_checkpoint_costs(const FlinkJob& job, const FlinkCheckpoints& real, 
   if (tasks_as_one > 1) choose_folded_costs(tasks_as_one, choices);
   const std::string key = "engine.costs.per_snapshot_byte";
   if (bytes == 0 || !largest.sync)
-    return choices.choose(key, "10ps", Basis::kGuessed, "checkpoint_duration.sync is not reported");
+    return choices.choose(key, "10ps", config::Basis::kGuessed, "checkpoint_duration.sync is not reported");
   if (choices.value_of("engine.checkpoint.incremental", false))
-    return choices.choose(key, "10ps", Basis::kDerived,
+    return choices.choose(key, "10ps", config::Basis::kDerived,
                           "a restore opens RocksDB's files without reading their entries");
   const double cost = rounded(static_cast<double>(largest.sync->ns) * 1000 / static_cast<double>(bytes) / tasks_as_one);
-  choices.choose(key, format_option(CpuTime{std::max(10ll, std::llround(cost))}), Basis::kDerived,
+  choices.choose(key, format_option(CpuTime{std::max(10ll, std::llround(cost))}), config::Basis::kDerived,
                  "checkpoint_duration.sync / state_size of a task");
 }
 

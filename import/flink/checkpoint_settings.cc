@@ -40,9 +40,9 @@ const std::set<std::string> kAccountedCheckpointFields = {"mode",
                                                           "changelog_storage",
                                                           "changelog_periodic_materialization_interval"};
 
-void name_checkpoint_modes(const Json& config, FlinkChoices& choices) {
+void name_checkpoint_modes(const config::Json& config, FlinkChoices& choices) {
   for (const CheckpointMode& mode : kCheckpointModes)
-    if (const Json value = config[mode.field];
+    if (const config::Json value = config[mode.field];
         !value.is_null() && lower_case(value.literal()) != lower_case(mode.simulated))
       choices.not_simulated(replaced(std::string(mode.phrase), "{}", escape::excerpt(value.literal())));
   if (config["state_changelog_enabled"].literal() == "true")
@@ -58,7 +58,7 @@ void name_checkpoint_modes(const Json& config, FlinkChoices& choices) {
   for (const auto& [field, option] : kReported)
     if (config.has(field)) choices.options().take(option);
   if (lower_case(config["mode"].text()) == "at_least_once")
-    choices.choose("engine.checkpoint.mode", "at_least_once", Basis::kRead, "/checkpoints/config: mode");
+    choices.choose("engine.checkpoint.mode", "at_least_once", config::Basis::kRead, "/checkpoints/config: mode");
   else if (config.has("mode") && lower_case(config["mode"].text()) != "exactly_once")
     choices.not_simulated("checkpointing mode " + escape::excerpt(config["mode"].literal()));
 }
@@ -69,7 +69,8 @@ struct Reported {
   std::string from;
 };
 
-std::optional<Reported> reported(const Json& config, const char* field, const char* option, FlinkChoices& choices) {
+std::optional<Reported> reported(const config::Json& config, const char* field, const char* option,
+                                 FlinkChoices& choices) {
   const auto set = choices.options().take(option);
   if (config.has(field)) return Reported{config[field].literal(), std::string("/checkpoints/config: ") + field};
   if (set) return Reported{set->value, set->from()};
@@ -77,7 +78,7 @@ std::optional<Reported> reported(const Json& config, const char* field, const ch
 }
 
 /// Flink ignores unaligned checkpoints in at-least-once mode, and refuses to run them concurrently.
-void choose_protocol(const Json& config, FlinkChoices& choices) {
+void choose_protocol(const config::Json& config, FlinkChoices& choices) {
   const auto concurrent =
       reported(config, "max_concurrent", "execution.checkpointing.max-concurrent-checkpoints", choices);
   const auto unaligned =
@@ -86,7 +87,7 @@ void choose_protocol(const Json& config, FlinkChoices& choices) {
   const auto timeout = reported(config, field, "execution.checkpointing.aligned-checkpoint-timeout", choices);
   if (concurrent && concurrent->value != "1") {
     if (const auto count = converted("execution.checkpointing.max-concurrent-checkpoints", concurrent->value))
-      choices.choose("engine.checkpoint.max_concurrent", *count, Basis::kRead, concurrent->from);
+      choices.choose("engine.checkpoint.max_concurrent", *count, config::Basis::kRead, concurrent->from);
     else
       choices.not_simulated("the limit of " + escape::excerpt(concurrent->value) + " concurrent checkpoints");
   }
@@ -95,10 +96,10 @@ void choose_protocol(const Json& config, FlinkChoices& choices) {
     return choices.remark("Unaligned checkpoints are enabled, but Flink does not use them in at-least-once mode.");
   if (choices.value_of<uint32_t>("engine.checkpoint.max_concurrent", 1) > 1)
     return choices.not_simulated("unaligned checkpoints together with concurrent ones (Flink refuses that)");
-  choices.choose("engine.protocol", "unaligned", Basis::kRead, unaligned->from);
+  choices.choose("engine.protocol", "unaligned", config::Basis::kRead, unaligned->from);
   if (!timeout || choices.value_of<std::string>("engine.protocol", "") != "unaligned") return;
   if (const auto duration = converted("execution.checkpointing.aligned-checkpoint-timeout", timeout->value))
-    choices.choose("engine.checkpoint.alignment_timeout", *duration, Basis::kRead, timeout->from);
+    choices.choose("engine.checkpoint.alignment_timeout", *duration, config::Basis::kRead, timeout->from);
 }
 
 void choose_timing(const FlinkCheckpoints& real, FlinkChoices& choices) {
@@ -119,11 +120,11 @@ void choose_timing(const FlinkCheckpoints& real, FlinkChoices& choices) {
     const std::string option = std::string("execution.checkpointing.") + field.option;
     if (!real.config.has(field.field)) {
       if (!choices.import_option(option))
-        choices.choose(key, field.value, Basis::kGuessed,
+        choices.choose(key, field.value, config::Basis::kGuessed,
                        fmt::format("Flink's default; {} is not reported", field.field));
       continue;
     }
-    choices.choose(key, field.value, Basis::kRead, std::string("/checkpoints/config: ") + field.field);
+    choices.choose(key, field.value, config::Basis::kRead, std::string("/checkpoints/config: ") + field.field);
     const auto set = choices.options().take(option);
     const std::string of_cluster = (set ? converted(option, set->value) : std::nullopt).value_or(field.usual);
     if (choices.options().known() && of_cluster != field.value) choices.set_in_job(option);
@@ -163,16 +164,17 @@ bool writes_part_of_state(const FlinkCheckpoints& real) {
 void choose_incremental(const FlinkJob& job, const FlinkCheckpoints& real, FlinkChoices& choices) {
   choices.options().take("execution.checkpointing.incremental");
   if (writes_part_of_state(real))
-    choices.choose("engine.checkpoint.incremental", "true", Basis::kDerived, "checkpointed_size is below state_size");
+    choices.choose("engine.checkpoint.incremental", "true", config::Basis::kDerived,
+                   "checkpointed_size is below state_size");
   else if (incremental_is_configured(job) && may_be_incremental(job, real))
-    choices.choose("engine.checkpoint.incremental", "true", Basis::kRead, "/jobmanager/config");
+    choices.choose("engine.checkpoint.incremental", "true", config::Basis::kRead, "/jobmanager/config");
 }
 
 void choose_without_checkpoints(const FlinkJob& job, FlinkChoices& choices) {
   const std::string key = "engine.checkpoint.interval";
   if (job.checkpointing_off) {
-    choices.choose(key, "5s", Basis::kGuessed, "checkpoints are off, but a simulated job always takes them");
-    choices.choose("expect.guarantee", "none", Basis::kDerived, "checkpoints are off");
+    choices.choose(key, "5s", config::Basis::kGuessed, "checkpoints are off, but a simulated job always takes them");
+    choices.choose("expect.guarantee", "none", config::Basis::kDerived, "checkpoints are off");
     return choices.not_simulated("running without checkpoints (checkpoints are off, so a failure loses all state)");
   }
   choose_configured_checkpoints(job, choices);
@@ -190,12 +192,13 @@ void choose_configured_checkpoints(const FlinkJob& job, FlinkChoices& choices) {
   for (const char* name : {"interval", "timeout", "min-pause", "tolerable-failed-checkpoints", "num-retained", "mode"})
     choices.import_option(std::string("execution.checkpointing.") + name);
   choose_protocol({}, choices);
-  const std::optional<Property> backend = choices.options().take("state.backend.type");
+  const std::optional<config::Property> backend = choices.options().take("state.backend.type");
   if (!incremental_is_configured(job) || may_be_incremental(job, {}))
     choices.import_option("execution.checkpointing.incremental");
   if (backend && may_be_incremental(job, {})) choices.not_simulated("the state backend's compaction and caches");
   if (!backend && incremental_is_configured(job))
-    choices.choose("engine.checkpoint.incremental", "true", Basis::kGuessed, "if the job's code selects RocksDB");
+    choices.choose("engine.checkpoint.incremental", "true", config::Basis::kGuessed,
+                   "if the job's code selects RocksDB");
 }
 
 void guess_object_store(Choices& choices) {

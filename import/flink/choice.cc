@@ -14,7 +14,7 @@ std::optional<std::string> converted(std::string_view name, const std::string& v
 }
 
 bool FlinkChoices::import_option(std::string_view name) {
-  const std::optional<Property> set = options_.take(name);
+  const std::optional<config::Property> set = options_.take(name);
   if (!set) return false;
   const std::optional<std::string> value = converted(name, set->value);
   if (value)
@@ -26,11 +26,11 @@ bool FlinkChoices::import_option(std::string_view name) {
 
 void FlinkChoices::choose_default(const std::string& key, const std::string& value) {
   if (!options_.known())
-    choose(key, value, Basis::kGuessed, "Flink's default; the cluster's configuration is unknown");
+    choose(key, value, config::Basis::kGuessed, "Flink's default; the cluster's configuration is unknown");
   else if (job_.version.empty())
-    choose(key, value, Basis::kGuessed, "the default of Flink 2.0; the version is unknown");
+    choose(key, value, config::Basis::kGuessed, "the default of Flink 2.0; the version is unknown");
   else
-    choose(key, value, Basis::kDerived, "Flink's default");
+    choose(key, value, config::Basis::kDerived, "Flink's default");
 }
 
 }  // namespace wavetank::imports

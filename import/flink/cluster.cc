@@ -22,22 +22,24 @@ constexpr double kBusyCoresUnconfirmed = 0.7;
 void choose_cores(const FlinkJob& job, const ClusterSize& size, const WorkerDemand& demand, FlinkChoices& choices) {
   const std::string key = "cluster.workers.cores";
   const std::string one_each = std::to_string(std::min(size.slots, size.tasks) * demand.tasks_of_a_slot);
-  if (size.cores == 0) return choices.choose(key, one_each, Basis::kGuessed, "one per task; /taskmanagers is missing");
+  if (size.cores == 0)
+    return choices.choose(key, one_each, config::Basis::kGuessed, "one per task; /taskmanagers is missing");
   if (job.cpu_load && *job.cpu_load * size.cores < demand.busy_cores / 2 && demand.busy_cores > 0.1)
-    return choices.choose(key, one_each, Basis::kDerived,
+    return choices.choose(key, one_each, config::Basis::kDerived,
                           fmt::format("one per task: they are busy for {:.1f} s per second but use {:.1f} s of CPU",
                                       demand.busy_cores, *job.cpu_load * size.cores));
   if (demand.busy_cores > (job.cpu_load ? kBusyCores : kBusyCoresUnconfirmed) * size.cores && !choices.given(key)) {
     choices.not_simulated(
         fmt::format("contention for the {} cores of a TaskManager (each task has its own)", size.cores));
     return choices.choose(
-        key, one_each, Basis::kGuessed,
+        key, one_each, config::Basis::kGuessed,
         fmt::format("one per task: busy for {:.1f} s per second on {} cores, so probably partly blocked",
                     demand.busy_cores, size.cores));
   }
   const double cores = static_cast<double>(size.cores) * size.real_workers / (size.tasks_as_one * size.workers);
   choices.choose(key, std::to_string(std::max(1l, std::lround(cores))),
-                 size.tasks_as_one > 1 ? Basis::kDerived : Basis::kRead, "/taskmanagers: hardware.cpuCores");
+                 size.tasks_as_one > 1 ? config::Basis::kDerived : config::Basis::kRead,
+                 "/taskmanagers: hardware.cpuCores");
 }
 
 void name_cluster_differences(const FlinkJob& job, const ClusterSize& size, FlinkChoices& choices) {
@@ -95,14 +97,17 @@ ClusterSize size_of_cluster(const FlinkJob& job) {
 void choose_cluster(const FlinkJob& job, const ClusterSize& size, const WorkerDemand& demand, FlinkChoices& choices) {
   const bool folded = size.tasks_as_one > 1;
   const bool reported = size.cores > 0;
-  const Basis basis = !reported ? Basis::kGuessed : folded ? Basis::kDerived : Basis::kRead;
+  const config::Basis basis = !reported ? config::Basis::kGuessed
+                              : folded  ? config::Basis::kDerived
+                                        : config::Basis::kRead;
   choices.choose("cluster.workers.count", std::to_string(size.workers + size.spare), basis,
                  reported ? fmt::format("/taskmanagers: the job uses {} of {}", size.real_workers, job.workers.size())
                           : "/taskmanagers is missing");
   choices.choose("cluster.workers.slots", std::to_string(size.slots), basis,
                  reported && !folded ? "/taskmanagers: slotsNumber" : "as many as the job needs");
   choose_cores(job, size, demand, choices);
-  choices.choose("cluster.network.bandwidth", "100Gbit/s", Basis::kGuessed, "high enough not to be a bottleneck");
+  choices.choose("cluster.network.bandwidth", "100Gbit/s", config::Basis::kGuessed,
+                 "high enough not to be a bottleneck");
   name_cluster_differences(job, size, choices);
 }
 
@@ -115,7 +120,7 @@ void choose_buffers(const FlinkJob& job, const ClusterSize& size, FlinkChoices& 
   const double own = buffers("taskmanager.network.memory.buffers-per-channel", 2);
   const double floating = buffers("taskmanager.network.memory.floating-buffers-per-gate", 8);
   const double credits = std::max(1.0, std::ceil(own + floating / size.tasks));
-  choices.choose("engine.channel.credits", fmt::format("{:.0f}", credits), Basis::kDerived,
+  choices.choose("engine.channel.credits", fmt::format("{:.0f}", credits), config::Basis::kDerived,
                  fmt::format("{:.0f} buffers per channel and {:.0f} floating buffers per gate", own, floating));
   choices.import_option("taskmanager.memory.segment-size");
   if (size.tasks_as_one <= 1) return;
@@ -123,8 +128,8 @@ void choose_buffers(const FlinkJob& job, const ClusterSize& size, FlinkChoices& 
   const double real = size.tasks_as_one * (own * size.tasks_as_one * size.tasks + floating);
   const double larger = std::max(1.0, real / (size.tasks * credits));
   const auto segment = static_cast<double>(choices.value_of("engine.channel.buffer", ByteSize{32 * 1024}).bytes);
-  choices.choose("engine.channel.buffer", fmt::format("{}KiB", std::lround(segment / 1024 * larger)), Basis::kDerived,
-                 fmt::format("stands for {:.0f} real buffers", larger));
+  choices.choose("engine.channel.buffer", fmt::format("{}KiB", std::lround(segment / 1024 * larger)),
+                 config::Basis::kDerived, fmt::format("stands for {:.0f} real buffers", larger));
 }
 
 }  // namespace wavetank::imports

@@ -42,12 +42,12 @@ std::vector<std::string> keys_of_option(std::string_view key) {
 
 bool Configuration::reads_value_of(std::string_view key) { return !keys_of_option(key).empty(); }
 
-std::optional<Property> Configuration::find(std::string_view name) const {
+std::optional<config::Property> Configuration::find(std::string_view name) const {
   CHECK(reads_value_of(name), "the value of {} is redacted", name);
   return values_.find(keys_of_option(name));
 }
 
-std::optional<Property> Configuration::take(std::string_view name) {
+std::optional<config::Property> Configuration::take(std::string_view name) {
   values_.take(keys_of_option(name));
   return find(name);
 }

@@ -5,14 +5,14 @@
 #include <string>
 #include <string_view>
 
-#include "import/properties.h"
+#include "io/config/properties.h"
 
 namespace wavetank::imports {
 
 /// Options are looked up by their name in Flink 2.0, and are also found under their earlier names.
 class Configuration {
  public:
-  void add(const Property& option) { values_.add(option); }
+  void add(const config::Property& option) { values_.add(option); }
 
   /// Whether the importer has a use for the value of `key`. The values of all other keys are redacted.
   static bool reads_value_of(std::string_view key);
@@ -22,14 +22,14 @@ class Configuration {
   bool has_key(const std::string& key) const { return values_.all().contains(key); }
 
   /// The option, if it is set. CHECKs reads_value_of(name).
-  std::optional<Property> find(std::string_view name) const;
+  std::optional<config::Property> find(std::string_view name) const;
   /// The same, and the caller accounts for the option: it imports it or names it as not simulated.
-  std::optional<Property> take(std::string_view name);
-  const Properties& properties() const { return values_; }
-  Properties& properties() { return values_; }
+  std::optional<config::Property> take(std::string_view name);
+  const config::Properties& properties() const { return values_; }
+  config::Properties& properties() { return values_; }
 
  private:
-  Properties values_;
+  config::Properties values_;
 };
 
 }  // namespace wavetank::imports

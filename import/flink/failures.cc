@@ -67,11 +67,11 @@ void choose_mtbf(const FlinkJob& job, const std::vector<int64_t>& times, FlinkCh
   const double kept = (size ? parse_flink_number(size->value) : std::nullopt).value_or(16);
   if (times.empty()) {
     const bool reported = std::ranges::find(job.missing, "/jobs/ID/exceptions") == job.missing.end();
-    return choices.choose(key, "7d", Basis::kGuessed,
+    return choices.choose(key, "7d", config::Basis::kGuessed,
                           reported ? "/exceptions: no failure in " + coarse_text(job.age) : "/exceptions is missing");
   }
   const auto failures = static_cast<int64_t>(times.size());
-  const auto choose = [&](Duration mtbf, Basis basis, const std::string& from) {
+  const auto choose = [&](Duration mtbf, config::Basis basis, const std::string& from) {
     choices.choose(key, format_option(coarse(std::max(mtbf, 1_s))), basis, from);
   };
   const std::string apart =
@@ -79,14 +79,14 @@ void choose_mtbf(const FlinkJob& job, const std::vector<int64_t>& times, FlinkCh
                    : "";
   // Flink drops the oldest entries of a full history without setting `truncated`.
   if (!job.exceptions_truncated && static_cast<double>(job.exceptions.size()) < kept)
-    return choose(job.age / failures, Basis::kDerived,
+    return choose(job.age / failures, config::Basis::kDerived,
                   fmt::format("/exceptions: {} failure{} in {}{}", failures, failures == 1 ? "" : "s",
                               coarse_text(job.age), apart));
   const Duration span = (std::max(job.now_ms, job.exceptions.back().at_ms) - times.front()) * 1_ms;
   if (failures == 1)
-    return choices.choose(key, "7d", Basis::kGuessed,
+    return choices.choose(key, "7d", config::Basis::kGuessed,
                           fmt::format("/exceptions keeps only the last failure, {} ago", coarse_text(span)));
-  choose(span / (failures - 1), Basis::kDerived,
+  choose(span / (failures - 1), config::Basis::kDerived,
          fmt::format("/exceptions is full: the last {} failures{}", failures, apart));
 }
 
@@ -95,7 +95,8 @@ void choose_mtbf(const FlinkJob& job, const std::vector<int64_t>& times, FlinkCh
 std::optional<Duration> choose_failures(const FlinkJob& job, FlinkChoices& choices) {
   const std::vector<int64_t> times = failure_times(job, choices);
   choose_mtbf(job, times, choices);
-  choices.choose("failures.restart_after", "30s", Basis::kGuessed, "Flink does not report when a lost worker returns");
+  choices.choose("failures.restart_after", "30s", config::Basis::kGuessed,
+                 "Flink does not report when a lost worker returns");
   if (times.empty()) return {};
   // Tasks that started much later than the last entry were restarted for another reason, such as rescaling.
   const Duration since_last_entry = (job.all_running_ms - job.exceptions.back().at_ms) * 1_ms;
@@ -108,7 +109,7 @@ std::optional<Duration> choose_failures(const FlinkJob& job, FlinkChoices& choic
     const Duration process =
         engine::settings_of_profile(choices.value_of<std::string>("engine.profile", "flink-2")).startup.process;
     const Duration away = (job.all_deployed_ms - times.back()) * 1_ms - process;
-    choices.choose("failures.restart_after", format_option(rounded(std::max(away, 100_ms))), Basis::kDerived,
+    choices.choose("failures.restart_after", format_option(rounded(std::max(away, 100_ms))), config::Basis::kDerived,
                    fmt::format("after the last failure, tasks waited {} in SCHEDULED", for_people(job.scheduled)));
   }
   return (job.all_running_ms - times.back()) * 1_ms;

@@ -67,8 +67,8 @@ bool is_source_meter(std::string_view metric) {
   return metric.starts_with("Source__") && metric.ends_with(kOutputMeter) && std::ranges::count(metric, '.') == 1;
 }
 
-bool says_checkpointing_is_off(const Json& response) {
-  return std::ranges::any_of(response["errors"].items(), [](const Json& error) {
+bool says_checkpointing_is_off(const config::Json& response) {
+  return std::ranges::any_of(response["errors"].items(), [](const config::Json& error) {
     return mentions_any(error.text(), {"Checkpointing is not enabled", "Checkpointing has not been enabled"});
   });
 }

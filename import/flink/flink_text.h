@@ -8,13 +8,14 @@
 #include <vector>
 
 #include "env/text.h"
-#include "import/json.h"
+#include "io/config/json.h"
+#include "io/config/units.h"
 #include "systems/keys/real_keys.h"
 
 namespace wavetank::imports {
 
 /// "10 s", "1 min", "1000" (milliseconds), "1000 ms", "PT1M30S".
-inline std::optional<Duration> parse_flink_duration(std::string_view text) { return keys::parse_real_duration(text); }
+inline std::optional<Duration> parse_flink_duration(std::string_view text) { return config::parse_real_duration(text); }
 /// "1.5", or "1,500000" from a JVM whose locale has a decimal comma.
 std::optional<double> parse_flink_number(std::string_view text);
 
@@ -33,6 +34,6 @@ std::string source_meter_of(std::string_view source);
 bool is_source_meter(std::string_view metric);
 
 /// Whether `response` is the error that the checkpoint endpoints return for a job without checkpoints.
-bool says_checkpointing_is_off(const Json& response);
+bool says_checkpointing_is_off(const config::Json& response);
 
 }  // namespace wavetank::imports

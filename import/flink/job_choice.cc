@@ -14,11 +14,11 @@ Result<std::string> choose_job(const Answers& answers, const std::string& wanted
     std::string id, name, state;
   };
   std::vector<Job> jobs;
-  const auto add = [&](const Json& job) {
+  const auto add = [&](const config::Json& job) {
     const Job read{job["jid"].text(), job["name"].text(), job["state"].text()};
     if (!read.id.empty() && std::ranges::find(jobs, read.id, &Job::id) == jobs.end()) jobs.push_back(read);
   };
-  for (const Json& job : answers.find("/jobs/overview")["jobs"].items()) add(job);
+  for (const config::Json& job : answers.find("/jobs/overview")["jobs"].items()) add(job);
   for (const auto& [path, response] : answers.all())
     if (path.starts_with("/jobs/") && path.find('/', 6) == std::string::npos) add(response);
   const std::vector<Job> all = jobs;
@@ -31,10 +31,10 @@ Result<std::string> choose_job(const Answers& answers, const std::string& wanted
   for (const Job& job : all)
     list += fmt::format("\n  {}  {:<9} {}", escape::excerpt(job.id), escape::excerpt(job.state),
                         escape::excerpt(job.name, 200));
-  return make_error(ErrorCode::kNotFound,
-                    jobs.empty()
-                        ? fmt::format("there is no job '{}'. The jobs are:{}", escape::excerpt(redact(wanted)), list)
-                        : fmt::format("there are several jobs; select one with --job:{}", list));
+  return make_error(ErrorCode::kNotFound, jobs.empty()
+                                              ? fmt::format("there is no job '{}'. The jobs are:{}",
+                                                            escape::excerpt(secrets::redact(wanted)), list)
+                                              : fmt::format("there are several jobs; select one with --job:{}", list));
 }
 
 }  // namespace wavetank::imports

@@ -89,7 +89,8 @@ class Mapper {
     busy_cores_ = demand.busy_cores;
     choose_cluster(job_, size_, demand, choices_);
     if (key_groups >= size_.tasks && size_.tasks_as_one == 1 && key_groups != engine::key_groups(graph_.job))
-      choices_.choose("job.max_parallelism", std::to_string(key_groups), Basis::kRead, "/jobs/ID: maxParallelism");
+      choices_.choose("job.max_parallelism", std::to_string(key_groups), config::Basis::kRead,
+                      "/jobs/ID: maxParallelism");
   }
 
   /// Flink reports the cores of a machine and not the limit of a pod, and nothing about topics.
@@ -125,16 +126,18 @@ class Mapper {
   }
 
   void choose_workload() {
-    choices_.choose("workload.duration", format_option(duration()), Basis::kDerived,
+    choices_.choose("workload.duration", format_option(duration()), config::Basis::kDerived,
                     "long enough for one failure and its recovery");
     if (!choices_.given("engine.weight.record") && !choices_.given("engine.weight.state"))
-      choices_.choose("scale", "auto", Basis::kDerived, "each run chooses its weights");
+      choices_.choose("scale", "auto", config::Basis::kDerived, "each run chooses its weights");
     choose_keys();
-    choices_.choose("engine.costs.per_byte_serialised", "1ps", Basis::kDerived, "included in the cost per record");
-    choices_.choose("expect.converge_within", format_option(std::max(600_s, interval() * 5)), Basis::kGuessed,
+    choices_.choose("engine.costs.per_byte_serialised", "1ps", config::Basis::kDerived,
+                    "included in the cost per record");
+    choices_.choose("expect.converge_within", format_option(std::max(600_s, interval() * 5)), config::Basis::kGuessed,
                     "how long a run waits for the job to catch up");
     if (std::ranges::any_of(graph_.job.vertices, engine::combines_records))
-      choices_.choose("expect.late", "0", Basis::kDerived, "the generated input is in order, so no record may be late");
+      choices_.choose("expect.late", "0", config::Basis::kDerived,
+                      "the generated input is in order, so no record may be late");
   }
 
   /// As many results per window as the real job has, but enough keys for an even load if a window sees them all.
@@ -147,7 +150,7 @@ class Mapper {
     const bool derived = graph_.keys && keys != graph_.least_keys;
     choices_.choose(
         "workload.keys.count", fmt::format("{:.0f}", std::min(rounded(keys), kMostKeys)),
-        derived ? Basis::kDerived : Basis::kGuessed,
+        derived ? config::Basis::kDerived : config::Basis::kGuessed,
         derived ? fmt::format("{}{:.0f} results per window", keys > results ? "enough for an even load; " : "", results)
         : keys == even ? "Flink does not report the number of keys"
                        : "for the output rate of joins, sessions and deduplications");
@@ -169,7 +172,7 @@ class Mapper {
     const barrier::Utilisation unit = barrier::utilisation_of(scenario);
     const double seconds =
         std::min(1e-3 * (measured ? graph_.utilisation / unit.task : kGuessedLoad / unit.share()), 1e4);
-    choices_.choose(key, cost_text(seconds), measured ? Basis::kDerived : Basis::kGuessed,
+    choices_.choose(key, cost_text(seconds), measured ? config::Basis::kDerived : config::Basis::kGuessed,
                     measured ? fmt::format("busy time per record of {}", graph_.busiest)
                              : "for a load of 50 %; Flink reports no busy time");
     if (measured) name_load_differences(scenario, seconds);
@@ -204,7 +207,7 @@ class Mapper {
       return;
     const bool partial = state_size_is_partial(job_);
     choices_.choose(
-        "job.state", size_text(total), partial ? Basis::kGuessed : Basis::kDerived,
+        "job.state", size_text(total), partial ? config::Basis::kGuessed : config::Basis::kDerived,
         partial ? "a lower bound: state_size of one checkpoint" : "/checkpoints: latest.completed.state_size");
     if (partial)
       choices_.not_simulated(
@@ -213,7 +216,7 @@ class Mapper {
     const auto largest = std::ranges::max_element(graph_.state_bytes, {}, [](const auto& each) { return each.second; });
     for (const auto& [name, bytes] : graph_.state_bytes)
       if (bytes != 0 && bytes < total && name != largest->first)
-        choices_.choose("job.operators." + name + ".state", size_text(bytes), Basis::kRead,
+        choices_.choose("job.operators." + name + ".state", size_text(bytes), config::Basis::kRead,
                         "/checkpoints/details: state_size");
   }
 

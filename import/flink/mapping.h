@@ -22,7 +22,7 @@ struct Mapping {
   std::optional<double> utilisation;       ///< of the busiest real tasks, if it was measured at the scenario's rate
   std::optional<double> core_utilisation;  ///< the same of a real worker's cores, if their number is known
   std::optional<Duration> restart;         ///< from the real job's last failure until all its tasks were running
-  std::vector<IneffectiveSetting> without_effect = {};
+  std::vector<config::IneffectiveSetting> without_effect = {};
   /// The engine of `scenario` without the costs that were fitted to the observed checkpoints. The file is written with
   /// it, so that the costs follow an edit of the observations.
   engine::EngineConfig stated_engine = {};

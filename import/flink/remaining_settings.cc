@@ -8,7 +8,7 @@
 #include "import/flink/choice.h"
 #include "import/flink/flink_text.h"
 #include "import/misspelt_keys.h"
-#include "import/remaining.h"
+#include "io/config/remaining.h"
 
 namespace wavetank::imports {
 namespace {
@@ -27,7 +27,7 @@ constexpr ModeOption kModeOptions[] = {
     {"taskmanager.network.memory.buffer-debloat.enabled", "false", "buffer debloating"},
 };
 
-constexpr RemainingRules kFlinkRules{
+constexpr config::RemainingRules kFlinkRules{
     .title = "Flink",
     .families =
         "blob.* env.* historyserver.* jobmanager.memory.* jobmanager.rpc.* kubernetes.* metrics.* rest.* security.* "
@@ -59,14 +59,14 @@ void name_other_options(FlinkChoices& choices) {
   for (const char* name : {"high-availability.kubernetes.leader-election.lease-duration",
                            "high-availability.zookeeper.client.session-timeout", "execution.checkpointing.incremental",
                            "heartbeat.rpc-failure-threshold"})
-    if (const std::optional<Property> set = choices.options().find(name);
+    if (const std::optional<config::Property> set = choices.options().find(name);
         set && choices.options().properties().remaining().contains(set->key)) {
       choices.options().take(name);
       choices.without_effect(set->key, "the job's version or its other options rule it out", false);
     }
   take_misspelt_keys("flink", "cluster. execution. jobmanager. pipeline. state. taskmanager.",
                      choices.options().properties(), choices);
-  account_for_remaining(kFlinkRules, choices.options().properties(), choices);
+  config::account_for_remaining(kFlinkRules, choices.options().properties(), choices);
 }
 
 void name_modes(FlinkChoices& choices) {

@@ -168,7 +168,8 @@ Result<Reply> RestClient::get_once(const std::string& path) {
   if (code == CURLE_WRITE_ERROR) return response_too_large(base() + path);
   if (code != CURLE_OK) {
     // The reason can quote the URL of a proxy.
-    const std::string reason = redact(handle_->error[0] != '\0' ? handle_->error : libcurl().easy_strerror(code));
+    const std::string reason =
+        secrets::redact(handle_->error[0] != '\0' ? handle_->error : libcurl().easy_strerror(code));
     return make_error(ErrorCode::kInputOutput, fmt::format("{}{}: {}", base(), path, escape::terminal(reason)));
   }
   libcurl().easy_getinfo(handle_->curl.get(), CURLINFO_RESPONSE_CODE, &reply.status);

@@ -60,7 +60,7 @@ void choose_undescribed_attempts(const FlinkJob& job, const RestartParameter& pa
   if (job.older_than(1, 19) || choices.given(key)) return;
   if (choices.import_option(option_of(parameter))) return;
   if (as_cluster) return choices.choose_default(key, parameter.usual);
-  choices.choose(key, parameter.usual, Basis::kGuessed, "no limit; Flink does not report the job's own limit");
+  choices.choose(key, parameter.usual, config::Basis::kGuessed, "no limit; Flink does not report the job's own limit");
   choices.not_simulated(
       fmt::format("{}, if the job sets it (Flink does not report it; set {})", option_of(parameter), key));
 }
@@ -68,7 +68,7 @@ void choose_undescribed_attempts(const FlinkJob& job, const RestartParameter& pa
 void choose_described(const FlinkJob& job, const std::string& strategy, const std::string& configured,
                       FlinkChoices& choices) {
   const std::string from = "/jobs/ID/config: restart-strategy";
-  choices.choose("engine.restart.strategy", strategy, Basis::kRead, from);
+  choices.choose("engine.restart.strategy", strategy, config::Basis::kRead, from);
   bool as_cluster = strategy == configured;
   const RestartParameter* undescribed = nullptr;
   for (const RestartParameter& parameter : kRestartParameters) {
@@ -83,11 +83,11 @@ void choose_described(const FlinkJob& job, const std::string& strategy, const st
     as_cluster =
         as_cluster && value == (set ? converted(option_of(parameter), set->value) : default_of(job, parameter));
     if (value) {
-      choices.choose(key_of(parameter), *value, Basis::kRead, from);
+      choices.choose(key_of(parameter), *value, config::Basis::kRead, from);
     } else if (text == "0" && key_of(parameter).ends_with(".attempts")) {
-      choices.choose("engine.restart.strategy", "none", Basis::kRead, from + " allows 0 attempts");
+      choices.choose("engine.restart.strategy", "none", config::Basis::kRead, from + " allows 0 attempts");
     } else {
-      choices.choose(key_of(parameter), default_of(job, parameter), Basis::kGuessed, "Flink's default");
+      choices.choose(key_of(parameter), default_of(job, parameter), config::Basis::kGuessed, "Flink's default");
       choices.not_simulated(
           fmt::format("the job's {} (cannot read '{}')", option_of(parameter), escape::excerpt(text)));
     }
@@ -96,13 +96,14 @@ void choose_described(const FlinkJob& job, const std::string& strategy, const st
   if (!as_cluster) choices.set_in_job("restart-strategy.type");
 }
 
-void choose_configured(const FlinkJob& job, const std::string& strategy, const Property& type, FlinkChoices& choices) {
+void choose_configured(const FlinkJob& job, const std::string& strategy, const config::Property& type,
+                       FlinkChoices& choices) {
   choices.choose("engine.restart.strategy", strategy, type.basis(), type.from());
   for (const RestartParameter& parameter : kRestartParameters) {
     if (parameter.strategy != strategy) continue;
     const auto set = job.configuration.find(option_of(parameter));
     if (set && set->value == "0" && key_of(parameter).ends_with(".attempts"))
-      choices.choose("engine.restart.strategy", "none", Basis::kRead, set->from() + " is 0");
+      choices.choose("engine.restart.strategy", "none", config::Basis::kRead, set->from() + " is 0");
     else if (!choices.import_option(option_of(parameter)))
       choices.choose_default(key_of(parameter), default_of(job, parameter));
   }
@@ -112,7 +113,7 @@ void choose_configured(const FlinkJob& job, const std::string& strategy, const P
 void choose_default_restart(const FlinkJob& job, FlinkChoices& choices) {
   if (job.checkpointing_off)
     return choices.choose("engine.restart.strategy", "none",
-                          job.configuration.known() ? Basis::kDerived : Basis::kGuessed,
+                          job.configuration.known() ? config::Basis::kDerived : config::Basis::kGuessed,
                           "Flink's default for a job without checkpoints");
   if (job.older_than(1, 19)) {
     choices.choose_default("engine.restart.strategy", "fixed");
@@ -132,7 +133,8 @@ void choose_restart_scope(const FlinkJob& job, FlinkChoices& choices) {
     for (const FlinkInput& input : vertex.inputs) strategies.insert(input.ship_strategy);
   for (const char* pointwise : {"", "FORWARD", "RESCALE"}) strategies.erase(pointwise);
   if (!strategies.empty() && !strategies.contains("HASH"))
-    choices.choose("engine.restart.scope", "job", Basis::kRead, "an all-to-all exchange makes the job a single region");
+    choices.choose("engine.restart.scope", "job", config::Basis::kRead,
+                   "an all-to-all exchange makes the job a single region");
 }
 
 }  // namespace
@@ -151,7 +153,7 @@ void choose_restart(const FlinkJob& job, FlinkChoices& choices) {
     choose_default_restart(job, choices);
   if (described.empty() && (!inherits || (type && configured.empty()))) {
     const std::string strategy = choices.value_of<std::string>("engine.restart.strategy", "");
-    choices.choose("engine.restart.strategy", strategy, Basis::kGuessed, "the real strategy is not recognised");
+    choices.choose("engine.restart.strategy", strategy, config::Basis::kGuessed, "the real strategy is not recognised");
     choices.unresolved("restart-strategy.type",
                        fmt::format("the unknown restart strategy '{}'",
                                    escape::excerpt(inherits ? type->value : job.restart_strategy)));

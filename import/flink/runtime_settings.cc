@@ -11,13 +11,13 @@ namespace {
 
 void choose_profile(const FlinkJob& job, FlinkChoices& choices) {
   if (job.version.empty()) {
-    choices.choose("engine.profile", "flink-2", Basis::kGuessed, "the Flink version is unknown");
+    choices.choose("engine.profile", "flink-2", config::Basis::kGuessed, "the Flink version is unknown");
     return choices.remark(
         "The Flink version is unknown, so the defaults of Flink 2.0 are assumed. Import again with "
         "--set flink_version=X.Y.Z to use those of your version.");
   }
-  choices.choose("flink_version", job.version, Basis::kRead, job.version_from);
-  choices.choose("engine.profile", job.older_than(1, 14) ? "flink-1.12" : "flink-2", Basis::kDerived,
+  choices.choose("flink_version", job.version, config::Basis::kRead, job.version_from);
+  choices.choose("engine.profile", job.older_than(1, 14) ? "flink-1.12" : "flink-2", config::Basis::kDerived,
                  "the closest model of Flink " + job.version);
 }
 
@@ -29,7 +29,7 @@ void choose_heartbeat(const FlinkJob& job, FlinkChoices& choices) {
   const std::string key = "engine.heartbeat.rpc_failures";
   choices.import_option("heartbeat.rpc-failure-threshold");
   if (choices.value_of(key, 0u) == engine::kHeartbeatTimeoutOnly)
-    choices.choose(key, std::to_string(engine::kHeartbeatTimeoutOnly), Basis::kRead,
+    choices.choose(key, std::to_string(engine::kHeartbeatTimeoutOnly), config::Basis::kRead,
                    "heartbeat.rpc-failure-threshold is -1 (off): only the timeout applies");
 }
 
@@ -38,11 +38,12 @@ void choose_slots(const FlinkJob& job, FlinkChoices& choices) {
   const auto set = choices.options().take("resourcemanager.standalone.start-up-time");
   const std::optional<Duration> start_up = set ? parse_flink_duration(set->value) : std::nullopt;
   if (const std::string platform = active_resource_manager(job, choices); !platform.empty())
-    return choices.choose("engine.slots.provider", "on_demand", Basis::kDerived, "the cluster runs on " + platform);
+    return choices.choose("engine.slots.provider", "on_demand", config::Basis::kDerived,
+                          "the cluster runs on " + platform);
   if (start_up == 0_s)
-    return choices.choose("engine.slots.provider", "on_demand", Basis::kRead,
+    return choices.choose("engine.slots.provider", "on_demand", config::Basis::kRead,
                           "resourcemanager.standalone.start-up-time is 0: requests always wait");
-  const Basis basis = job.configuration.known() ? Basis::kDerived : Basis::kGuessed;
+  const config::Basis basis = job.configuration.known() ? config::Basis::kDerived : config::Basis::kGuessed;
   choices.choose("engine.slots.provider", "standalone", basis, "no sign of native Kubernetes or YARN");
   if (start_up && *start_up > job.age)
     choices.choose("engine.slots.startup_time", format_option(rounded(*start_up - job.age)), basis,
@@ -62,7 +63,7 @@ void choose_failover(const FlinkJob& job, FlinkChoices& choices) {
            std::ranges::none_of(choices.unresolved_settings(), [](const std::string& each) {
              return each.starts_with("high-availability.type ") || each.starts_with("high-availability ");
            }))
-    choices.choose("flink_high_availability", "disabled", Basis::kDerived, "high-availability.type is not set");
+    choices.choose("flink_high_availability", "disabled", config::Basis::kDerived, "high-availability.type is not set");
   if (service.find("zookeeper") != std::string::npos) {
     if (!choices.import_option("high-availability.zookeeper.client.session-timeout"))
       choices.choose_default(key, "1min");

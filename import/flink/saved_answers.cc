@@ -21,10 +21,10 @@ namespace {
 namespace fs = std::filesystem;
 
 /// A path for a message. A URL that lacks its scheme arrives here, too, with its credentials.
-std::string shown_path(const std::string& path) { return escape::terminal(redact(path)); }
+std::string shown_path(const std::string& path) { return escape::terminal(secrets::redact(path)); }
 
 /// The path of a request whose response does not name its vertex. The file's name must then end with the vertex's id.
-std::string vertex_request(const Json& response, const std::string& file_name) {
+std::string vertex_request(const config::Json& response, const std::string& file_name) {
   const std::vector<std::string> ids = flink_ids_in(file_name);
   if (ids.empty()) return {};
   if (response.is_array()) return fmt::format("{}/vertices/{}/subtasks/metrics?{}", kSomeJob, ids.back(), file_name);
@@ -32,9 +32,9 @@ std::string vertex_request(const Json& response, const std::string& file_name) {
 }
 
 /// The request that has a response with these fields; "" if the importer does not use it.
-std::string recognised_request(const Json& response, const std::string& file_name) {
+std::string recognised_request(const config::Json& response, const std::string& file_name) {
   const auto has = [&](const char* field) { return response.has(field); };
-  if (const std::vector<Json> items = response.items(); !items.empty()) {
+  if (const std::vector<config::Json> items = response.items(); !items.empty()) {
     if (items.front().has("key") && items.front().has("value")) return "/jobmanager/config";
     if (items.front()["id"].text() == "Status.JVM.CPU.Load") return "/taskmanagers/metrics";
     return items.front().has("sum") ? vertex_request(response, file_name) : "";
@@ -56,7 +56,7 @@ std::string recognised_request(const Json& response, const std::string& file_nam
   return {};
 }
 
-Result<Json> read_response_file(const fs::path& path) {
+Result<config::Json> read_response_file(const fs::path& path) {
   const std::string place = shown_path(path.string());
   io::protect_input(path.string());
   std::ifstream in(path, std::ios::binary);
@@ -67,14 +67,14 @@ Result<Json> read_response_file(const fs::path& path) {
     text.append(block.data(), static_cast<size_t>(in.gcount()));
     if (text.size() > limits::kRestResponseBytes) return response_too_large(place);
   }
-  return Json::parse(text, place);
+  return config::Json::parse(text, place);
 }
 
 Result<void> add_file(const fs::path& path, Answers& answers) {
-  const Result<Json> content = read_response_file(path);
+  const Result<config::Json> content = read_response_file(path);
   if (!content) return tl::unexpected(content.error());
   // An archive holds each response as a string of JSON.
-  for (const Json& entry : (*content)["archive"].items()) {
+  for (const config::Json& entry : (*content)["archive"].items()) {
     const std::string request = entry["path"].text();
     if (request.empty() || !entry.has("json")) continue;
     const std::string place = fmt::format("{} ({})", shown_path(path.string()), escape::excerpt(request, 200));
@@ -152,7 +152,8 @@ Result<void> save_answers(const Answers& answers, const std::string& folder) {
     const std::string stem = file_stem_of(request);
     const int use = ++uses[stem];
     const fs::path file = fs::path(folder) / (use == 1 ? stem + ".json" : fmt::format("{}.{}.json", stem, use));
-    const std::string text = fmt::format("{{\"GET\": {}, \"answer\": {}}}\n", Json::quote(request), response.dump(1));
+    const std::string text =
+        fmt::format("{{\"GET\": {}, \"answer\": {}}}\n", config::Json::quote(request), response.dump(1));
     if (const Result<void> written = io::write_file(file.string(), text); !written)
       return make_error(written.error().code, shown_path(written.error().message));
   }

@@ -80,7 +80,7 @@ Result<std::vector<SourceRate>> choose_source_rates(const FlinkJob& job, const J
     total += source.rate;
     if (source.rate == 0) open.push_back(&source);
   }
-  Basis basis = is_saturated(load) ? Basis::kGuessed : Basis::kDerived;
+  config::Basis basis = is_saturated(load) ? config::Basis::kGuessed : config::Basis::kDerived;
   std::string from = load.from + (is_saturated(load) ? "; a lower bound, since the job is saturated" : "");
   if (choices.given("workload.rate") && !open.empty()) {
     Rate given;
@@ -91,8 +91,8 @@ Result<std::vector<SourceRate>> choose_source_rates(const FlinkJob& job, const J
           ErrorCode::kInvalid,
           "--set workload.rate is the total of all sources, and leaves nothing for '" + open[0]->name + "'");
     const bool measured = share_rate(per_second_of(given) - total, load, open);
-    basis = measured || open.size() == 1 ? Basis::kDerived : Basis::kGuessed;
-    from = basis == Basis::kDerived ? "its share of workload.rate" : "an equal share of workload.rate";
+    basis = measured || open.size() == 1 ? config::Basis::kDerived : config::Basis::kGuessed;
+    from = basis == config::Basis::kDerived ? "its share of workload.rate" : "an equal share of workload.rate";
   } else {
     std::vector<SourceRate*> unknown = open;
     std::erase_if(unknown, [&](const SourceRate* one) { return load.doubt.empty() && load.vertices[one->vertex].in; });
@@ -107,7 +107,8 @@ Result<std::vector<SourceRate>> choose_source_rates(const FlinkJob& job, const J
       choices.not_simulated(fmt::format("the nearly idle source '{}' ({:.2g}/s; simulated at {} to advance watermarks)",
                                         source->name, source->rate, format_option(rate)));
     const std::string key = several ? rate_key(*source) : "workload.rate";
-    choices.choose(key, format_option(rate), idle ? Basis::kGuessed : basis, idle ? "the source is nearly idle" : from);
+    choices.choose(key, format_option(rate), idle ? config::Basis::kGuessed : basis,
+                   idle ? "the source is nearly idle" : from);
     source->rate = per_second_of(choices.value_of(key, rate));
   }
   for (SourceRate& source : sources) {

@@ -73,7 +73,7 @@ double choose_tested_state(const TestedJob& tested, Choices& choices) {
     if (each.doubt.empty())
       choices.choose(kTestedKeysKey,
                      fmt::format("{:.0f}", std::clamp(rounded(given / each.bytes), 1.0, kMostTestedKeys)),
-                     Basis::kMeasured, "job.state / " + measured);
+                     config::Basis::kMeasured, "job.state / " + measured);
     return given;
   }
   if (!each.doubt.empty()) {
@@ -85,7 +85,7 @@ double choose_tested_state(const TestedJob& tested, Choices& choices) {
     return kOpenState;
   }
   const double state = std::min(static_cast<double>(choices.value_of(kTestedKeysKey, uint64_t{1})) * each.bytes, 1e18);
-  choices.choose("job.state", bytes_text(state), Basis::kMeasured, "the keys × " + measured);
+  choices.choose("job.state", bytes_text(state), config::Basis::kMeasured, "the keys × " + measured);
   return state;
 }
 
@@ -192,10 +192,11 @@ class TestedDraft {
     if (chain.cost && partitions < vertex.parallelism && is_rebalanced(vertex)) {
       // The model redistributes records only between different parallelisms.
       vertex.parallelism = partitions;
-      choices_.choose(key + ".parallelism", std::to_string(partitions), Basis::kDerived,
+      choices_.choose(key + ".parallelism", std::to_string(partitions), config::Basis::kDerived,
                       "the tasks that have a partition; the job rebalances their records");
     } else if (chain.own_parallelism != 0) {
-      choices_.choose(key + ".parallelism", std::to_string(chain.own_parallelism), Basis::kRead, "the job's code");
+      choices_.choose(key + ".parallelism", std::to_string(chain.own_parallelism), config::Basis::kRead,
+                      "the job's code");
     }
   }
 
@@ -238,7 +239,7 @@ class TestedDraft {
     std::vector<Choice> earlier = choices_.all();
     earlier.insert(earlier.end(), choices_.questions().begin(), choices_.questions().end());
     for (const Choice& choice : earlier)
-      if (choice.key.starts_with("job.sinks.") && choice.basis != Basis::kGiven) choices_.drop(choice.key);
+      if (choice.key.starts_with("job.sinks.") && choice.basis != config::Basis::kGiven) choices_.drop(choice.key);
     size_t next = 0;
     for (const TestedChain& chain : tested_.chains)
       if (chain.sink) choose_tested_sink(tested_, {chain, sinks.at(next++)}, inputs_.topics, choices_);
@@ -253,8 +254,8 @@ class TestedDraft {
     const auto largest = std::ranges::max_element(graph.state_bytes, {}, [](const auto& each) { return each.second; });
     for (const auto& [name, bytes] : graph.state_bytes)
       if (bytes != 0 && name != largest->first)
-        choices_.choose("job.operators." + name + ".state", bytes_text(static_cast<double>(bytes)), Basis::kGuessed,
-                        "its share of the state in the test");
+        choices_.choose("job.operators." + name + ".state", bytes_text(static_cast<double>(bytes)),
+                        config::Basis::kGuessed, "its share of the state in the test");
     const bool matches = graph.least_keys > 0;
     const double keys = std::clamp(rounded(matches ? graph.least_keys : state / 500), 1e3, kMostTestedKeys);
     choices_.guess(
@@ -273,16 +274,17 @@ class TestedDraft {
       choices_.not_simulated(fmt::format("{} slot sharing groups (simulated as one)", groups.size()));
     const uint32_t slots = std::max(1u, choices_.value_of("cluster.workers.slots", 1u));
     if (const uint32_t needed = (tasks + slots - 1) / slots; needed > choices_.value_of("cluster.workers.count", 1u))
-      choices_.choose("cluster.workers.count", std::to_string(needed), Basis::kDerived,
+      choices_.choose("cluster.workers.count", std::to_string(needed), config::Basis::kDerived,
                       "the parallelism in the job's code / slots");
   }
 
   void choose_cost(double seconds, double busiest) {
     const std::string cost = cost_text(seconds);
-    choices_.choose("engine.costs.per_record", cost, Basis::kMeasured,
+    choices_.choose("engine.costs.per_record", cost, config::Basis::kMeasured,
                     fmt::format("the busiest tasks are {:.0f} % busy at this rate", 100 * busiest));
-    choices_.choose("engine.costs.per_byte_serialised", "1ps", Basis::kDerived, "included in the cost per record");
-    choices_.choose("flink_sampled_cost", cost, Basis::kDerived,
+    choices_.choose("engine.costs.per_byte_serialised", "1ps", config::Basis::kDerived,
+                    "included in the cost per record");
+    choices_.choose("flink_sampled_cost", cost, config::Basis::kDerived,
                     "production's cost can be higher; job.busy settles that");
     // Only for the length of the run.
     choices_.guess("job.busy", fmt::format("{:.0f}%", 100 * std::min(busiest, 0.9)), "");
@@ -299,20 +301,20 @@ class TestedDraft {
 
 void choose_options_of_code(const TestedJob& tested, Choices& choices) {
   std::vector<std::string> options;
-  for (const Property& option : tested.set_in_code) options.push_back(option.key);
+  for (const config::Property& option : tested.set_in_code) options.push_back(option.key);
   if (!tested.restart_strategy.empty()) {
     const FlinkJob job{.version = tested.version, .restart_strategy = tested.restart_strategy};
     FlinkChoices described(job);
     choose_restart(job, described);
     for (const Choice& choice : described.all())
       choices.choose(choice.key, choice.value, choice.basis,
-                     choice.basis == Basis::kRead ? "the job's code" : choice.from);
+                     choice.basis == config::Basis::kRead ? "the job's code" : choice.from);
     choices.add_findings(described);
     options.emplace_back("restart-strategy.type");
   }
   std::erase_if(options, [](const std::string& key) { return keys::find_real("flink", key) == nullptr; });
   if (!options.empty())
-    choices.choose("flink_set_in_job", fmt::format("[{}]", fmt::join(options, ", ")), Basis::kMeasured,
+    choices.choose("flink_set_in_job", fmt::format("[{}]", fmt::join(options, ", ")), config::Basis::kMeasured,
                    "the submitted job differed from its configuration");
 }
 
@@ -321,22 +323,22 @@ void choose_options_of_code(const TestedJob& tested, Choices& choices) {
 void choose_tested_version(const TestedJob& tested, const RealInputs& inputs, Choices& choices) {
   const std::string named = replaced(replaced(inputs.pods.fields.value("version"), "v", ""), "_", ".");
   if (named.empty() || tested.version.starts_with(named + "."))
-    choices.choose("flink_version", tested.version, Basis::kMeasured, "the test ran on it");
+    choices.choose("flink_version", tested.version, config::Basis::kMeasured, "the test ran on it");
   else
     choices.remark(
         fmt::format("Warning: the test ran on Flink {}, but the files name another version.", tested.version));
 }
 
 void add_tested_settings(const TestedJob& tested, RealInputs& inputs, Choices& choices) {
-  for (const Property& option : tested.properties) {
-    const std::optional<Property> in_file = inputs.settings.find({option.key});
+  for (const config::Property& option : tested.properties) {
+    const std::optional<config::Property> in_file = inputs.settings.find({option.key});
     // A test's cluster is smaller than production's on purpose.
     if (in_file && is_among(option.key, "parallelism.default taskmanager.numberOfTaskSlots")) continue;
     if (in_file && in_file->value != option.value)
       choices.remark(fmt::format("As in the test, flink.properties overrides {}.", in_file->from()));
     inputs.settings.add(option);
   }
-  for (const Property& option : tested.set_in_code) {
+  for (const config::Property& option : tested.set_in_code) {
     inputs.settings.add(option);
     if (option.key == "parallelism.default") inputs.pods.fields.erase("parallelism");
   }
@@ -347,7 +349,7 @@ void draft_tested_job(const TestedJob& tested, const RealInputs& inputs, Choices
     choose_tested_version(tested, {}, choices);  // the settings have given it another origin
   choose_options_of_code(tested, choices);
   const auto measure = [&](const char* key, std::optional<Duration> time, const char* from) {
-    if (time) choices.choose(key, format_option(rounded(*time)), Basis::kMeasured, from);
+    if (time) choices.choose(key, format_option(rounded(*time)), config::Basis::kMeasured, from);
   };
   measure("engine.transaction_timeout", tested.transaction_timeout, "the sink's producers asked for it");
   measure("engine.startup.process", tested.process_start, "a TaskManager on the test's machine");

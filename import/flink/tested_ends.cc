@@ -50,17 +50,17 @@ void choose_tested_sink_mode(const TestedEnd& end, const TestedStreams& outputs,
   const char* const at_once = updates ? "upsert" : "plain";
   if (!outputs.empty() && std::ranges::all_of(outputs, is_like_first)) {
     const bool transactional = outputs.front()->transactional;
-    choices.choose(key, transactional ? "transactional" : "plain", Basis::kMeasured,
+    choices.choose(key, transactional ? "transactional" : "plain", config::Basis::kMeasured,
                    fmt::format("it wrote to Kafka {} transactions", transactional ? "in" : "without"));
   } else if (!sink.guarantee.empty()) {
-    choices.choose(key, sink.guarantee == "EXACTLY_ONCE" ? "transactional" : at_once, Basis::kRead,
+    choices.choose(key, sink.guarantee == "EXACTLY_ONCE" ? "transactional" : at_once, config::Basis::kRead,
                    "the delivery guarantee of its connector");
   } else if (sink.has_committer) {
-    choices.choose(key, "transactional", Basis::kDerived, "it has a committer");
+    choices.choose(key, "transactional", config::Basis::kDerived, "it has a committer");
   } else if (sink.notified) {
     choices.ask(key, "transactional", "`plain` if the sink's results are visible before their checkpoint completes");
   } else {
-    choices.choose(key, at_once, Basis::kDerived,
+    choices.choose(key, at_once, config::Basis::kDerived,
                    updates ? "it commits nothing, and updated rows" : "it commits nothing");
   }
 }
@@ -82,7 +82,7 @@ void choose_tested_partitions(const TestedJob& tested, const TestedEnd& source, 
   if (partitions < source.parallelism && std::ranges::any_of(tested.chains, has_cost))
     return choices.guess(key, std::to_string(source.parallelism),
                          fmt::format("one for each task; with the test's {}, too few tasks would read", partitions));
-  choices.choose(key, std::to_string(partitions), Basis::kMeasured, "the test's topic");
+  choices.choose(key, std::to_string(partitions), config::Basis::kMeasured, "the test's topic");
   if (partitions < source.parallelism)
     choices.remark(fmt::format(
         "With the test's {}, only {} of the {} tasks of '{}' can read. If production has more, add the output of "
@@ -119,7 +119,7 @@ void choose_tested_source(const TestedJob& tested, const TestedEnd& source, cons
       std::ranges::count_if(tested.chains, is_tested_source) == 1 || !choices.has("workload.record_size");
   choices.choose(
       shared ? "workload.record_size" : "workload.sources." + source.name + ".record_size",
-      fmt::format("{:.0f}B", std::max(1.0, all.bytes / all.records)), Basis::kMeasured,
+      fmt::format("{:.0f}B", std::max(1.0, all.bytes / all.records)), config::Basis::kMeasured,
       fmt::format("the mean of {} of {}", counted(static_cast<uint64_t>(all.records), "record"), source.name));
 }
 
@@ -129,7 +129,7 @@ void choose_tested_sink(const TestedJob& tested, const TestedEnd& sink, const Ka
   if (outputs.size() != 1 || choose_topic(topics, outputs.front()->name, "job.sinks." + sink.name, choices)) return;
   if (outputs.front()->partitions != 0)
     choices.choose("job.sinks." + sink.name + ".partitions", std::to_string(outputs.front()->partitions),
-                   Basis::kMeasured, "the test's topic");
+                   config::Basis::kMeasured, "the test's topic");
 }
 
 }  // namespace wavetank::imports

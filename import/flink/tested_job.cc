@@ -21,17 +21,19 @@ constexpr int64_t kMostTestedTasks = 32'768;
 /// A key with two open windows has twice the state of a key with one. More than this is growth.
 constexpr double kSteadyStateRange = 3;
 
-std::string safe_text(const Json& value) { return escape::excerpt(redact(value.text()), kLongestTestedName); }
-double amount(const Json& value) { return static_cast<double>(value.count()); }
-bool is_true(const Json& value) { return value.literal() == "true"; }
+std::string safe_text(const config::Json& value) {
+  return escape::excerpt(secrets::redact(value.text()), kLongestTestedName);
+}
+double amount(const config::Json& value) { return static_cast<double>(value.count()); }
+bool is_true(const config::Json& value) { return value.literal() == "true"; }
 
-std::optional<Duration> tested_duration(const Json& nanoseconds) {
+std::optional<Duration> tested_duration(const config::Json& nanoseconds) {
   if (nanoseconds.count() == 0) return {};
   return Duration{std::min(nanoseconds.count(), (86'400_s * 365).ns)};
 }
 
 struct TestedOperator {
-  Json described;
+  config::Json described;
   std::string task = {};
   double in = 0;
   double out = 0;
@@ -42,14 +44,14 @@ struct TestedOperator {
   std::string name() const { return safe_text(described["name"]); }
 };
 
-std::optional<TestedState> state_of_task(const Json& subtasks, const std::string& task, double records) {
+std::optional<TestedState> state_of_task(const config::Json& subtasks, const std::string& task, double records) {
   TestedState total;
   bool has_collections = false;
-  for (const Json& subtask : subtasks.items()) {
+  for (const config::Json& subtask : subtasks.items()) {
     if (subtask["id"].text() != task) continue;
-    const std::vector<Json> samples = subtask["state"].items();
+    const std::vector<config::Json> samples = subtask["state"].items();
     std::set<double> per_key;
-    for (const Json& sample : samples) {
+    for (const config::Json& sample : samples) {
       total.keys += amount(sample["keys"]) / static_cast<double>(samples.size());
       total.bytes += amount(sample["bytes"]) / static_cast<double>(samples.size());
       per_key.insert(amount(sample["bytes"]) / std::max(1.0, amount(sample["keys"])));
@@ -64,15 +66,15 @@ std::optional<TestedState> state_of_task(const Json& subtasks, const std::string
 
 /// The first half of the records warms the JVM up, and the second arrives at once. A task costs its CPU time or, if it
 /// blocks, its busy time. Time in which it only waited for a core of the test's machine does not count.
-std::optional<double> cost_of_task(const Json& subtasks, const std::string& head, bool is_source) {
+std::optional<double> cost_of_task(const config::Json& subtasks, const std::string& head, bool is_source) {
   double seconds = 0;
   double records = 0;
-  for (const Json& subtask : subtasks.items()) {
-    const std::vector<Json> samples = subtask["work"].items();
+  for (const config::Json& subtask : subtasks.items()) {
+    const std::vector<config::Json> samples = subtask["work"].items();
     if (!subtask["operators"].has(head) || samples.size() < 2) continue;
     const double all = amount(samples.back()["progress"]);
-    Json first = samples.front();
-    for (const Json& sample : samples)
+    config::Json first = samples.front();
+    for (const config::Json& sample : samples)
       if (amount(sample["progress"]) <= all / 2) first = sample;
     const auto change = [&](const char* field) { return amount(samples.back()[field]) - amount(first[field]); };
     if (change("progress") <= 0) continue;
@@ -84,11 +86,11 @@ std::optional<double> cost_of_task(const Json& subtasks, const std::string& head
 
 class ChainReader {
  public:
-  explicit ChainReader(const Json& document) : subtasks_(document["tasks"]), timed_(document["cost"]["tasks"]) {
-    for (const Json& each : document["job"]["operators"].items())
+  explicit ChainReader(const config::Json& document) : subtasks_(document["tasks"]), timed_(document["cost"]["tasks"]) {
+    for (const config::Json& each : document["job"]["operators"].items())
       if (operators_.try_emplace(each["id"].text(), TestedOperator{each}).second) order_.push_back(each["id"].text());
     for (const std::string& id : order_) connect(id);
-    for (const Json& subtask : subtasks_.items()) add_counts(subtask);
+    for (const config::Json& subtask : subtasks_.items()) add_counts(subtask);
   }
 
   /// Nothing if the graph has a cycle.
@@ -116,7 +118,7 @@ class ChainReader {
 
   void connect(const std::string& id) {
     TestedOperator& op = operators_.at(id);
-    for (const Json& input : op.described["inputs"].items()) {
+    for (const config::Json& input : op.described["inputs"].items()) {
       const std::string from = input["id"].text();
       if (!operators_.contains(from) || std::ranges::count(op.inputs, from) != 0) continue;
       op.inputs.push_back(from);
@@ -124,15 +126,15 @@ class ChainReader {
     }
   }
 
-  void add_counts(const Json& subtask) {
+  void add_counts(const config::Json& subtask) {
     for (const std::string& id : subtask["operators"].fields()) {
       if (!operators_.contains(id)) continue;
       TestedOperator& op = operators_.at(id);
-      const Json counts = subtask["operators"][id];
+      const config::Json counts = subtask["operators"][id];
       op.task = subtask["id"].text();
       op.in += amount(counts["in"]);
       op.out += amount(counts["out"]);
-      for (const Json& topic : counts["topics"].items()) op.topics.insert(safe_text(topic));
+      for (const config::Json& topic : counts["topics"].items()) op.topics.insert(safe_text(topic));
       if (is_true(subtask["keyed"])) keyed_tasks_.insert(op.task);
     }
   }
@@ -164,7 +166,8 @@ class ChainReader {
     else
       begin_chain(id, /*begins_task=*/!in_same_task);
     TestedChain& chain = chain_of(id);
-    chain.vertex.operators.push_back({op.name(), escape::terminal(redact(op.described["description"].text()))});
+    chain.vertex.operators.push_back(
+        {op.name(), escape::terminal(secrets::redact(op.described["description"].text()))});
     chain.records_out = emitted(op);
     if (!op.readers.empty() && !is_writer(op)) return;
     chain.records_out = op.inputs.empty() ? op.out : op.in;
@@ -185,7 +188,7 @@ class ChainReader {
     const TestedOperator& op = operators_.at(id);
     TestedChain chain{.vertex = {.id = id, .slot_sharing_group = op.described["slot_sharing_group"].text()}};
     chain.own_parallelism = static_cast<uint32_t>(std::min(op.described["own_parallelism"].count(), kMostTestedTasks));
-    for (const Json& input : op.described["inputs"].items()) {
+    for (const config::Json& input : op.described["inputs"].items()) {
       if (!chain_of_.contains(input["id"].text())) continue;
       const std::string from = chain_of(input["id"].text()).vertex.id;
       ++chain.vertex.edges;
@@ -204,8 +207,8 @@ class ChainReader {
     chains_.push_back(std::move(chain));
   }
 
-  Json subtasks_;
-  Json timed_;  // the subtasks of the run in wall time
+  config::Json subtasks_;
+  config::Json timed_;  // the subtasks of the run in wall time
   std::map<std::string, TestedOperator> operators_;
   std::vector<std::string> order_;
   std::set<std::string> keyed_tasks_;
@@ -213,7 +216,7 @@ class ChainReader {
   std::vector<TestedChain> chains_;
 };
 
-TestedStream read_tested_stream(const Json& stream) {
+TestedStream read_tested_stream(const config::Json& stream) {
   return {.name = safe_text(stream["name"]),
           .is_topic = is_among(stream["kind"].text(), "input topic"),
           .records = amount(stream["records"]),
@@ -226,11 +229,11 @@ TestedStream read_tested_stream(const Json& stream) {
 }  // namespace
 
 Result<TestedJob> read_tested_job(std::string_view text, const std::string& place) {
-  const Result<Json> parsed = Json::parse(text, place);
+  const Result<config::Json> parsed = config::Json::parse(text, place);
   if (!parsed) return tl::unexpected(parsed.error());
-  const Json& document = *parsed;
+  const config::Json& document = *parsed;
   const auto refuse = [&](const std::string& why) { return make_error(ErrorCode::kInvalid, place + ": " + why); };
-  const Json described = document["job"];
+  const config::Json described = document["job"];
   if (described.has("problem"))
     return refuse("the test could not read the job's graph: " + safe_text(described["problem"]));
   if (described["operators"].items().size() > kMostTestedOperators)
@@ -243,17 +246,17 @@ Result<TestedJob> read_tested_job(std::string_view text, const std::string& plac
                 .task_start = tested_duration(document["cost"]["task_start_ns"])};
   if (job.chains.empty()) return refuse("the job's graph is missing or has a cycle; run the test again");
   if (document["tasks"].items().empty()) return refuse("the job's tasks have reported nothing; run the test again");
-  for (const Json& each : document["properties"].items())
+  for (const config::Json& each : document["properties"].items())
     if (const std::string pair = each.text(); mentions(pair, "="))
       job.properties.push_back(
           {escape::excerpt(pair.substr(0, pair.find('='))), pair.substr(pair.find('=') + 1), "flink.properties"});
   for (const std::string& key : described["settings"].fields())
     job.set_in_code.push_back({escape::excerpt(key), described["settings"][key].text(), "the job's code"});
   // The SQL planner writes this default into every job.
-  std::erase_if(job.set_in_code, [](const Property& each) {
+  std::erase_if(job.set_in_code, [](const config::Property& each) {
     return each.key == "table.exec.mini-batch.enabled" && each.value == "false";
   });
-  for (const Json& stream : document["streams"].items())
+  for (const config::Json& stream : document["streams"].items())
     (stream["kind"].text() == "input" ? job.inputs : job.outputs).push_back(read_tested_stream(stream));
   return job;
 }

@@ -48,9 +48,9 @@ struct TestedChain {
 
 struct TestedJob {
   std::string version;
-  std::string summary;               ///< for the scenario: the test's verdict
-  std::vector<Property> properties;  ///< with which the test overrode the configuration file
-  std::vector<Property> set_in_code;
+  std::string summary;                       ///< for the scenario: the test's verdict
+  std::vector<config::Property> properties;  ///< with which the test overrode the configuration file
+  std::vector<config::Property> set_in_code;
   std::string restart_strategy;  ///< Flink's description, if the code sets one with the API of Flink 1
   std::vector<TestedStream> inputs;
   std::vector<TestedStream> outputs;

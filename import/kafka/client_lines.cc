@@ -38,19 +38,19 @@ std::string framework_key_for(const std::string& name, ClientFramework framework
 }
 
 /// The line that sets `property` again where one of `files` sets it; none if no file does.
-std::optional<std::string> line_in_files(const Property& property, const std::vector<TextFile>& files) {
-  for (const TextFile& file : files)
-    for (const std::vector<Property>& document :
-         configuration_documents(file).value_or(std::vector<std::vector<Property>>()))
-      for (const Property& written : document)
+std::optional<std::string> line_in_files(const config::Property& property, const std::vector<config::TextFile>& files) {
+  for (const config::TextFile& file : files)
+    for (const std::vector<config::Property>& document :
+         configuration_documents(file).value_or(std::vector<std::vector<config::Property>>()))
+      for (const config::Property& written : document)
         // Quarkus has removed the profile from the key.
         if (written.place == property.place && written.key.ends_with(property.key))
-          return written.key + (is_yaml(file) ? ": " : "=");
+          return written.key + (config::is_yaml(file) ? ": " : "=");
   return {};
 }
 
 /// With group.protocol=streams, Kafka Streams ignores these settings of its own.
-std::optional<std::string> line_for_brokers(const std::string& name, const Properties& client) {
+std::optional<std::string> line_for_brokers(const std::string& name, const config::Properties& client) {
   if (lower_case(client.value("group.protocol")) != "streams") return {};
   for (const char* owned : {"session.timeout.ms", "heartbeat.interval.ms", "num.standby.replicas"})
     if (name.ends_with(owned)) return std::string("# Brokers: group.streams.") + owned + "=";
@@ -59,17 +59,17 @@ std::optional<std::string> line_for_brokers(const std::string& name, const Prope
 
 }  // namespace
 
-std::vector<scenarios::LinkedLine> client_lines(const std::vector<TextFile>& files, const RealInputs& inputs,
+std::vector<scenarios::LinkedLine> client_lines(const std::vector<config::TextFile>& files, const RealInputs& inputs,
                                                 ClientFramework framework, bool streams) {
   std::vector<std::string> names{kTransactionalId, kCommitStrategy};
   for (const keys::RealKey& row : keys::table_of(kafka_system(streams))->keys)
     if (row.line.empty()) names.insert(names.end(), {std::string(row.real), std::string(row.also)});
   std::erase(names, "");
-  const char* const separator = !files.empty() && is_yaml(files.back()) ? ": " : "=";
+  const char* const separator = !files.empty() && config::is_yaml(files.back()) ? ": " : "=";
   std::vector<scenarios::LinkedLine> lines;
   for (const std::string& name : names) {
     const keys::RealKey* const row = keys::find_real(kafka_system(streams), name);
-    const std::optional<Property> set = inputs.settings.find(row != nullptr ? row->names() : std::vector{name});
+    const std::optional<config::Property> set = inputs.settings.find(row != nullptr ? row->names() : std::vector{name});
     std::optional<std::string> line = line_for_brokers(name, inputs.settings);
     if (!line && set && inputs.pods.environment.find({set->key}))
       line = "# In the container's environment: " + set->key + "=";

@@ -7,12 +7,12 @@ namespace {
 
 struct LoggedClient {
   std::string kind;  ///< "Consumer", "Producer", "Streams"
-  Properties settings;
+  config::Properties settings;
 };
 
 /// Of the settings, nearly all of which are defaults, it keeps those that the import has a use for.
-void read_logged_clients(const TextFile& log, std::vector<LoggedClient>& clients) {
-  const TextFile file = without_log_frames(log);
+void read_logged_clients(const config::TextFile& log, std::vector<LoggedClient>& clients) {
+  const config::TextFile file = config::without_log_frames(log);
   bool in_block = false;
   int number = 0;
   for (const std::string& line : lines_of(file.text)) {
@@ -30,28 +30,32 @@ void read_logged_clients(const TextFile& log, std::vector<LoggedClient>& clients
     if (value.starts_with('[') && value.ends_with(']')) value = value.substr(1, value.size() - 2);
     if (is_among(words[0], "application.id group.id replication.factor") ||
         keys::find_real("kafka-streams", words[0]) != nullptr ||
-        keys::find_real("kafka-consumer", words[0]) != nullptr || could_change_verdict(kafka_rules(), words[0], value))
+        keys::find_real("kafka-consumer", words[0]) != nullptr ||
+        config::could_change_verdict(kafka_rules(), words[0], value))
       clients.back().settings.add({words[0], value, file.place(number)});
   }
 }
 
 /// What the clients of one kind have in common, by the value of `name`. Each has its own ids, and a client without
 /// that setting is an auxiliary one.
-std::map<std::string, Properties> clients_by(const std::vector<LoggedClient>& clients, const std::string& kind,
-                                             const std::string& name) {
-  std::map<std::string, std::vector<Properties>> groups;
+std::map<std::string, config::Properties> clients_by(const std::vector<LoggedClient>& clients, const std::string& kind,
+                                                     const std::string& name) {
+  std::map<std::string, std::vector<config::Properties>> groups;
   for (const LoggedClient& client : clients) {
     if (client.kind != kind || (!name.empty() && !client.settings.find({name}))) continue;
-    Properties& settings = groups[client.settings.value(name)].emplace_back(client.settings);
+    config::Properties& settings = groups[client.settings.value(name)].emplace_back(client.settings);
     for (const char* id : {"group.instance.id", "transactional.id"})
-      if (const std::optional<Property> own = settings.find({id})) settings.set(id, {id, kLoggedId, own->place});
+      if (const std::optional<config::Property> own = settings.find({id}))
+        settings.set(id, {id, kLoggedId, own->place});
   }
-  std::map<std::string, Properties> common;
-  for (const auto& [id, group] : groups) common[id] = common_properties(group, "differs between the clients", true);
+  std::map<std::string, config::Properties> common;
+  for (const auto& [id, group] : groups)
+    common[id] = config::common_properties(group, "differs between the clients", true);
   return common;
 }
 
-Properties streams_with_clients(Properties streams, Properties consumer, Properties producer) {
+config::Properties streams_with_clients(config::Properties streams, config::Properties consumer,
+                                        config::Properties producer) {
   // Both sizes are logged. The deprecated one applies if only it was set.
   const bool deprecated_size = streams.value("statestore.cache.max.bytes") == "10485760" &&
                                streams.find({"cache.max.bytes.buffering"}).has_value();
@@ -68,21 +72,22 @@ Properties streams_with_clients(Properties streams, Properties consumer, Propert
 
 }  // namespace
 
-bool is_client_log(const TextFile& file) {
+bool is_client_log(const config::TextFile& file) {
   return mentions_any(file.text, {"ConsumerConfig values:", "StreamsConfig values:", "ProducerConfig values:"});
 }
 
-Properties logged_settings(const std::vector<TextFile>& logs, bool streams, const Selection& selection) {
+config::Properties logged_settings(const std::vector<config::TextFile>& logs, bool streams,
+                                   const config::Selection& selection) {
   std::vector<LoggedClient> clients;
-  for (const TextFile& log : logs) read_logged_clients(log, clients);
-  const std::map<std::string, Properties> consumers = clients_by(clients, "Consumer", "group.id");
-  const Properties producer = clients_by(clients, "Producer", "")[""];
+  for (const config::TextFile& log : logs) read_logged_clients(log, clients);
+  const std::map<std::string, config::Properties> consumers = clients_by(clients, "Consumer", "group.id");
+  const config::Properties producer = clients_by(clients, "Producer", "")[""];
   if (!streams) {
-    Properties consumer = selected_input(consumers, selection);
+    config::Properties consumer = selected_input(consumers, selection);
     if (consumer.value("internal.leave.group.on.close") == "true") consumer.erase("internal.leave.group.on.close");
-    return consumers.empty() ? Properties() : consumer_with_producer(consumer, producer);
+    return consumers.empty() ? config::Properties() : consumer_with_producer(consumer, producer);
   }
-  const Properties application = selected_input(clients_by(clients, "Streams", "application.id"), selection);
+  const config::Properties application = selected_input(clients_by(clients, "Streams", "application.id"), selection);
   if (application.all().empty()) return {};
   return streams_with_clients(application, selected_input(consumers, {application.value("application.id")}), producer);
 }

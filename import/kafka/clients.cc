@@ -21,13 +21,13 @@ bool is_client_setting(const std::string& key) {
 }
 
 /// The names of loggers and metrics have those of Kafka's packages.
-bool is_about_monitoring(const Property& property) {
+bool is_about_monitoring(const config::Property& property) {
   const std::string letters = letters_of(property.key);
   return std::ranges::any_of(words_of("logging logger log4j quarkuslog management"),
                              [&](const std::string& prefix) { return letters.starts_with(prefix); });
 }
 
-bool concerns_kafka(const Property& property) {
+bool concerns_kafka(const config::Property& property) {
   if (is_about_monitoring(property)) return false;
   const std::string key = lower_case(property.key);
   return is_client_setting(property.key) || mentions("." + key, ".kafka") || mentions(key, "bootstrap.servers") ||
@@ -35,9 +35,9 @@ bool concerns_kafka(const Property& property) {
 }
 
 /// The letters of each name that a placeholder in the files or in the pods refers to.
-std::set<std::string> referenced_names(const std::vector<TextFile>& files, const Pods& pods) {
+std::set<std::string> referenced_names(const std::vector<config::TextFile>& files, const config::Pods& pods) {
   std::string text;
-  for (const TextFile& file : files) text += file.text;
+  for (const config::TextFile& file : files) text += file.text;
   for (const auto& [name, variable] : pods.environment.all()) text += variable.value;
   std::set<std::string> names = pods.expanded;
   for (size_t at = text.find("${"); at != std::string::npos; at = text.find("${", at + 2)) {
@@ -48,28 +48,29 @@ std::set<std::string> referenced_names(const std::vector<TextFile>& files, const
 }
 
 /// The sections of an INI file, and files that are mounted together, have no order. Other files win over earlier ones.
-Result<ClientSettings> plain_settings(const std::vector<TextFile>& files, const RealInputs& inputs, bool streams) {
-  Properties written;
-  std::vector<Properties> mounted;
-  for (const TextFile& file : files) {
-    const Result<std::vector<std::vector<Property>>> documents = configuration_documents(file);
+Result<ClientSettings> plain_settings(const std::vector<config::TextFile>& files, const RealInputs& inputs,
+                                      bool streams) {
+  config::Properties written;
+  std::vector<config::Properties> mounted;
+  for (const config::TextFile& file : files) {
+    const Result<std::vector<std::vector<config::Property>>> documents = configuration_documents(file);
     if (!documents) return tl::unexpected(documents.error());
-    std::vector<Properties> sections(1);
-    for (const std::vector<Property>& document : *documents)
-      for (const Property& property : document)
+    std::vector<config::Properties> sections(1);
+    for (const std::vector<config::Property>& document : *documents)
+      for (const config::Property& property : document)
         if (property.key.starts_with('['))
           sections.emplace_back();
-        else if (property.value != "null" && !(property.value.empty() && is_yaml(file)))
+        else if (property.value != "null" && !(property.value.empty() && config::is_yaml(file)))
           sections.back().add(property);
     (file.embedded ? mounted.emplace_back() : written)
-        .add_all(common_properties(sections, "differs between the sections of the file", false));
+        .add_all(config::common_properties(sections, "differs between the sections of the file", false));
   }
-  written.add_all(common_properties(mounted, "differs between the mounted files", false));
+  written.add_all(config::common_properties(mounted, "differs between the mounted files", false));
   ClientSettings settings;
   for (auto [name, property] : written.all()) {
     if (property.value.starts_with('[') && property.value.ends_with(']'))
       property.value = replaced(property.value.substr(1, property.value.size() - 2), "class ", "");
-    property = resolved(property, inputs.pods.environment, written);
+    property = config::resolved(property, inputs.pods.environment, written);
     const bool prefixed = !streams && (name.starts_with("consumer.") || name.starts_with("producer."));
     if (mentions(lower_case(name), "kafka") || prefixed || (!mentions(name, ".") && mentions(name, "_")))
       settings.custom.push_back(property);
@@ -77,24 +78,24 @@ Result<ClientSettings> plain_settings(const std::vector<TextFile>& files, const 
       settings.client.add(property);
   }
   const JvmOptions jvm = jvm_options(inputs.pods, settings.findings);
-  for (const std::vector<Property>* others : {&jvm.system_properties, &jvm.arguments})
+  for (const std::vector<config::Property>* others : {&jvm.system_properties, &jvm.arguments})
     settings.custom.insert(settings.custom.end(), others->begin(), others->end());
   for (const auto& [name, variable] : inputs.pods.environment.all()) settings.custom.push_back(variable);
   return settings;
 }
 
-ClientFramework framework_of(const std::vector<TextFile>& files, const RealInputs& inputs) {
+ClientFramework framework_of(const std::vector<config::TextFile>& files, const RealInputs& inputs) {
   std::string names = "\n";
-  for (const TextFile& file : files) {
+  for (const config::TextFile& file : files) {
     if (is_actuator_response(file)) return ClientFramework::kSpring;
-    for (const auto& document : configuration_documents(file).value_or(std::vector<std::vector<Property>>()))
-      for (const Property& property : document) names += property.key + "\n";
+    for (const auto& document : configuration_documents(file).value_or(std::vector<std::vector<config::Property>>()))
+      for (const config::Property& property : document) names += property.key + "\n";
   }
   for (const auto& [name, variable] : inputs.pods.environment.all()) names += replaced(name, "_", ".") + "\n";
   Choices ignored;
   const JvmOptions jvm = jvm_options(inputs.pods, ignored);
-  for (const std::vector<Property>* options : {&jvm.system_properties, &jvm.arguments})
-    for (const Property& option : *options) names += option.key + "\n";
+  for (const std::vector<config::Property>* options : {&jvm.system_properties, &jvm.arguments})
+    for (const config::Property& option : *options) names += option.key + "\n";
   // Spring's serializers have settings among those of a plain client.
   names = replaced(replaced(lower_case(names), "\nspring.json.", "\n"), "\nspring.deserializer.", "\n");
   const auto has = [&](const char* prefix) { return mentions(names, std::string("\n") + prefix); };
@@ -103,7 +104,7 @@ ClientFramework framework_of(const std::vector<TextFile>& files, const RealInput
   return has("spring.") ? ClientFramework::kSpring : ClientFramework::kNone;
 }
 
-Result<ClientSettings> framework_settings(ClientFramework framework, const std::vector<TextFile>& files,
+Result<ClientSettings> framework_settings(ClientFramework framework, const std::vector<config::TextFile>& files,
                                           const RealInputs& inputs, bool streams) {
   if (framework == ClientFramework::kNone) return plain_settings(files, inputs, streams);
   if (framework == ClientFramework::kQuarkus) return quarkus_settings(files, inputs, streams);
@@ -132,16 +133,16 @@ std::string custom_name(const std::string& key, bool with_last_part) {
   const std::vector<std::string> parts = words_of(key, ".[]");
   const auto kafka =
       std::ranges::find_if(parts, [](const std::string& each) { return mentions(lower_case(each), "kafka"); });
-  std::string known = printable_name(fmt::to_string(fmt::join(parts.begin(), kafka + 1, ".")));
+  std::string known = config::printable_name(fmt::to_string(fmt::join(parts.begin(), kafka + 1, ".")));
   if (kafka + 1 == parts.end() || known.ends_with('*')) return known;
-  if (!with_last_part || !could_change_verdict({}, parts.back(), "")) return known + ".*";
-  return known + (kafka + 2 == parts.end() ? "." : ".*.") + printable_name(parts.back());
+  if (!with_last_part || !config::could_change_verdict({}, parts.back(), "")) return known + ".*";
+  return known + (kafka + 2 == parts.end() ? "." : ".*.") + config::printable_name(parts.back());
 }
 
 }  // namespace
 
-const RemainingRules& kafka_rules() {
-  static constexpr RemainingRules kRules{
+const config::RemainingRules& kafka_rules() {
+  static constexpr config::RemainingRules kRules{
       .title = "Kafka",
       .families =
           "*bootstrap?servers *ssl* *sasl* *jaas* *security* *serde* *serializer* *schema?registry* *auth* *client?id "
@@ -166,14 +167,15 @@ bool is_producer_setting(const std::string& name) {
                   "acks enable.idempotence linger.ms delivery.timeout.ms transaction.timeout.ms transactional.id");
 }
 
-Properties consumer_with_producer(const Properties& consumer, const Properties& producer) {
-  Properties both;
+config::Properties consumer_with_producer(const config::Properties& consumer, const config::Properties& producer) {
+  config::Properties both;
   for (const auto& [name, property] : consumer.all())
     if (!is_producer_setting(name)) both.set(name, property);
   for (const auto& [name, property] : producer.all())
     if (is_producer_setting(name))
       both.set(name, property);
-    else if (const std::optional<Property> shared = consumer.find({name}); !shared || shared->value != property.value)
+    else if (const std::optional<config::Property> shared = consumer.find({name});
+             !shared || shared->value != property.value)
       both.set("producer." + name, property);
   // A consumer's setting in a map that both clients get has no effect on the producer.
   for (const char* name : {"session.timeout.ms", "heartbeat.interval.ms", "max.poll.interval.ms", "max.poll.records",
@@ -182,39 +184,40 @@ Properties consumer_with_producer(const Properties& consumer, const Properties& 
   return both;
 }
 
-Properties selected_input(const std::map<std::string, Properties>& inputs, const Selection& selection) {
-  std::vector<Properties> all;
+config::Properties selected_input(const std::map<std::string, config::Properties>& inputs,
+                                  const config::Selection& selection) {
+  std::vector<config::Properties> all;
   std::vector<std::string> names;
   for (const auto& [name, properties] : inputs) {
     if (selection.names(name)) return properties;
     all.push_back(properties);
     names.push_back(escape::excerpt(name));
   }
-  return common_properties(all, fmt::format("differs between {}; or select one with --job", fmt::join(names, ", ")),
-                           true);
+  return config::common_properties(
+      all, fmt::format("differs between {}; or select one with --job", fmt::join(names, ", ")), true);
 }
 
-bool is_switched_on(const Property& property) {
+bool is_switched_on(const config::Property& property) {
   return is_among(lower_case(stripped(property.value)), "true yes y on 1");
 }
 
-Property ack_after_all_writes(const std::vector<Property>& outputs) {
-  return std::ranges::min(outputs, {}, [](const Property& each) {
+config::Property ack_after_all_writes(const std::vector<config::Property>& outputs) {
+  return std::ranges::min(outputs, {}, [](const config::Property& each) {
     return !each.unknown.empty() ? 1 : is_switched_on(each) ? 2 : 0;
   });
 }
 
 bool differ_in_effect(const ClientSettings& one, const ClientSettings& other, bool streams) {
-  const Properties common = common_properties({one.client, other.client}, "differs", true);
+  const config::Properties common = config::common_properties({one.client, other.client}, "differs", true);
   return std::ranges::any_of(common.all(), [&](const auto& entry) {
     return entry.second.unknown == "differs" && (keys::find_real(kafka_system(streams), entry.first) != nullptr ||
-                                                 could_change_verdict(kafka_rules(), entry.first, ""));
+                                                 config::could_change_verdict(kafka_rules(), entry.first, ""));
   });
 }
 
-Result<bool> recognises_kafka_settings(const TextFile& file) {
+Result<bool> recognises_kafka_settings(const config::TextFile& file) {
   if (is_client_log(file) || is_actuator_response(file)) return true;
-  return configuration_documents(file).map([&](const std::vector<std::vector<Property>>& documents) {
+  return configuration_documents(file).map([&](const std::vector<std::vector<config::Property>>& documents) {
     // A framework's file may only select a profile, or give a placeholder its value.
     return file.base.starts_with("application") || std::ranges::any_of(documents, [](const auto& document) {
              return std::ranges::any_of(document, concerns_kafka);
@@ -222,11 +225,11 @@ Result<bool> recognises_kafka_settings(const TextFile& file) {
   });
 }
 
-Result<void> resolve_kafka_settings(const std::vector<TextFile>& files, RealInputs& inputs, bool streams) {
-  std::vector<TextFile> logs;
-  std::vector<TextFile> written;
-  for (const TextFile& file : files) (is_client_log(file) ? logs : written).push_back(file);
-  const Properties logged = logged_settings(logs, streams, inputs.selection);
+Result<void> resolve_kafka_settings(const std::vector<config::TextFile>& files, RealInputs& inputs, bool streams) {
+  std::vector<config::TextFile> logs;
+  std::vector<config::TextFile> written;
+  for (const config::TextFile& file : files) (is_client_log(file) ? logs : written).push_back(file);
+  const config::Properties logged = logged_settings(logs, streams, inputs.selection);
   if (!logs.empty() && logged.all().empty())
     return logs.front().error(0, fmt::format("the log has no \"{}Config values\"", streams ? "Streams" : "Consumer"));
   const ClientFramework framework = framework_of(written, inputs);
@@ -235,17 +238,18 @@ Result<void> resolve_kafka_settings(const std::vector<TextFile>& files, RealInpu
   if (!logs.empty()) {
     // The clients log every setting that they use, so the files only add what the framework applies itself.
     for (const char* name : {kConcurrency, kAckMode, kCommitStrategy, kAckAfterWrite})
-      if (const std::optional<Property> own = settings->client.find({name})) inputs.settings.set(name, *own);
+      if (const std::optional<config::Property> own = settings->client.find({name})) inputs.settings.set(name, *own);
     inputs.settings.add_all(logged);
     return {};
   }
   const std::set<std::string> referenced = referenced_names(files, inputs.pods);
-  for (const Property& property : settings->custom)
+  for (const config::Property& property : settings->custom)
     if (!referenced.contains(letters_of(property.key)) && !is_about_monitoring(property))
       inputs.custom.push_back(property);
   const auto is_written = [](const auto& entry) { return !entry.second.place.empty(); };
   if (!files.empty() && inputs.pods.kind.empty() && std::ranges::none_of(settings->client.all(), is_written) &&
-      std::ranges::none_of(files, [](const TextFile& file) { return mentions(lower_case(file.text), "kafka"); }) &&
+      std::ranges::none_of(files,
+                           [](const config::TextFile& file) { return mentions(lower_case(file.text), "kafka"); }) &&
       std::ranges::none_of(inputs.custom, concerns_kafka))
     return files.front().error(0, fmt::format("the file sets nothing for {}", kafka_system(streams)));
   inputs.settings = settings->client;
@@ -254,9 +258,9 @@ Result<void> resolve_kafka_settings(const std::vector<TextFile>& files, RealInpu
   return {};
 }
 
-void account_for_custom(const std::vector<Property>& custom, bool streams, Choices& choices) {
+void account_for_custom(const std::vector<config::Property>& custom, bool streams, Choices& choices) {
   std::set<std::string> others;
-  for (const Property& property : custom) {
+  for (const config::Property& property : custom) {
     const std::string letters = letters_of(property.key);
     if (const keys::RealKey* const row = similar_row(letters, streams)) {
       const std::string key(row->ours);
@@ -267,7 +271,7 @@ void account_for_custom(const std::vector<Property>& custom, bool streams, Choic
                                 row->real));
     } else if (!mentions(lower_case(property.key), "kafka")) {
       continue;
-    } else if (could_change_verdict(kafka_rules(), replaced(property.key, "_", "."), property.value)) {
+    } else if (config::could_change_verdict(kafka_rules(), replaced(property.key, "_", "."), property.value)) {
       choices.unresolved(custom_name(property.key, true), property.place + ": the application's code may apply it");
     } else {
       others.insert(custom_name(property.key, false));

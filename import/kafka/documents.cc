@@ -19,8 +19,8 @@ std::string java_scalar(const scenarios::Node& node) {
 }
 
 /// The items of a list are "KEY[0]", and a null is an empty text.
-void flatten_for_java(const scenarios::Node& node, const Property& named, const TextFile& file,
-                      std::vector<Property>& out) {
+void flatten_for_java(const scenarios::Node& node, const config::Property& named, const config::TextFile& file,
+                      std::vector<config::Property>& out) {
   for (const scenarios::Node::Entry& entry : node.entries) {
     const char* const dot = named.key.empty() || entry.key.starts_with('[') ? "" : ".";
     flatten_for_java(entry.value, {named.key + dot + entry.key.substr(0, 200), "", file.place(entry.line)}, file, out);
@@ -33,16 +33,16 @@ void flatten_for_java(const scenarios::Node& node, const Property& named, const 
 
 }  // namespace
 
-Result<std::vector<std::vector<Property>>> configuration_documents(const TextFile& file) {
-  std::vector<std::vector<Property>> documents;
-  if (!is_yaml(file)) {
-    for (const TextFile& part : split_documents(file, "#---"))
-      for (const TextFile& document : split_documents(part, "!---"))
-        documents.push_back(parse_java_properties(document));
+Result<std::vector<std::vector<config::Property>>> configuration_documents(const config::TextFile& file) {
+  std::vector<std::vector<config::Property>> documents;
+  if (!config::is_yaml(file)) {
+    for (const config::TextFile& part : config::split_documents(file, "#---"))
+      for (const config::TextFile& document : config::split_documents(part, "!---"))
+        documents.push_back(config::parse_java_properties(document));
     return documents;
   }
-  for (const TextFile& document : split_documents(file, "---")) {
-    const Result<scenarios::Node> root = parse_yaml(document);
+  for (const config::TextFile& document : config::split_documents(file, "---")) {
+    const Result<scenarios::Node> root = config::parse_yaml(document);
     if (!root) return tl::unexpected(root.error());
     flatten_for_java(*root, {}, document, documents.emplace_back());
   }

@@ -30,7 +30,7 @@ constexpr std::pair<const char*, const char*> kJavaNames[] = {
 constexpr std::pair<const char*, const char*> kJavaResets[] = {
     {"beginning", "earliest"}, {"end", "latest"}, {"error", "none"}};
 
-bool shows_librdkafka(const std::string& name, const Property& property) {
+bool shows_librdkafka(const std::string& name, const config::Property& property) {
   const std::string value = lower_case(stripped(property.value));
   if (name == "auto.offset.reset") return is_among(value, "smallest largest beginning end error");
   if (name == "delivery.timeout.ms") return value == "0";
@@ -40,26 +40,26 @@ bool shows_librdkafka(const std::string& name, const Property& property) {
                              [&](const std::string& each) { return name.starts_with(each); });
 }
 
-bool shows_java(const std::string& name, const Property& property) {
+bool shows_java(const std::string& name, const config::Property& property) {
   return name == kAckMode || name == kCommitStrategy || name.ends_with("serializer") ||
          is_among(name, "max.poll.records sasl.jaas.config fetch.max.wait.ms ssl.truststore.location") ||
          mentions(property.value, "org.apache.kafka.");
 }
 
-void translate_to_java(Properties& client, Choices& choices) {
+void translate_to_java(config::Properties& client, Choices& choices) {
   for (const auto& [name, meaning] : {std::pair("request.timeout.ms", "how long a broker waits for its replicas"),
                                       std::pair("metadata.max.age.ms", "how long metadata is cached")}) {
     if (client.find({name})) choices.not_simulated(std::string(name) + ", which librdkafka takes for " + meaning);
     client.erase(name);
   }
   for (const auto& [own, java] : kJavaNames) {
-    if (const std::optional<Property> property = client.find({own})) client.set(java, *property);
+    if (const std::optional<config::Property> property = client.find({own})) client.set(java, *property);
     client.erase(own);
   }
   for (const auto& [name, unlimited] : {std::pair("delivery.timeout.ms", "0"), std::pair("metadata.max.age.ms", "-1")})
-    if (const std::optional<Property> limit = client.find({name}); limit && stripped(limit->value) == unlimited)
+    if (const std::optional<config::Property> limit = client.find({name}); limit && stripped(limit->value) == unlimited)
       client.set(name, {limit->key + ", which sets no limit", "365d", limit->place, "", limit->assumed});
-  if (std::optional<Property> reset = client.find({"auto.offset.reset"})) {
+  if (std::optional<config::Property> reset = client.find({"auto.offset.reset"})) {
     for (const auto& [own, java] : kJavaResets)
       if (lower_case(stripped(reset->value)) == own) reset->value = java;
     client.set("auto.offset.reset", *reset);
@@ -68,15 +68,15 @@ void translate_to_java(Properties& client, Choices& choices) {
 
 }  // namespace
 
-void choose_library(Properties& client, Choices& choices) {
+void choose_library(config::Properties& client, Choices& choices) {
   const std::string key = "consumer.client";
-  const std::map<std::string, Property>& all = client.all();
+  const std::map<std::string, config::Property>& all = client.all();
   const auto first_that = [&](auto shows) {
     return std::ranges::find_if(all, [&](const auto& each) { return shows(each.first, each.second); });
   };
   const bool framework = client.find({kAckMode, kCommitStrategy}).has_value();
   if (const auto own = first_that(shows_librdkafka); own != all.end() && !framework)
-    choices.choose(key, "librdkafka", Basis::kDerived, own->second.from() + " is librdkafka's");
+    choices.choose(key, "librdkafka", config::Basis::kDerived, own->second.from() + " is librdkafka's");
   else if (first_that(shows_java) == all.end() && lower_case(client.value("enable.auto.commit")) != "false")
     choices.guess(key, "java", "the files also fit librdkafka, whose automatic commits can lose records");
   if (choices.value_of<std::string>(key, "") == "librdkafka") translate_to_java(client, choices);

@@ -1,11 +1,11 @@
 // Recognising the properties of librdkafka, on which Confluent's clients for Python, Go and .NET are built.
 #pragma once
 
-#include "import/properties.h"
+#include "io/config/properties.h"
 
 namespace wavetank::imports {
 
 /// Chooses `consumer.client`. For librdkafka, it also gives the properties the Java clients' names and values.
-void choose_library(Properties& client, Choices& choices);
+void choose_library(config::Properties& client, Choices& choices);
 
 }  // namespace wavetank::imports

@@ -32,7 +32,7 @@ constexpr const char* kCloudStream = "spring.cloud.stream.";
 
 class SpringClients {
  public:
-  SpringClients(SpringEnvironment environment, const Selection& selection, bool streams)
+  SpringClients(SpringEnvironment environment, const config::Selection& selection, bool streams)
       : environment_(std::move(environment)), selection_(selection), streams_(streams) {}
 
   ClientSettings read() {
@@ -47,8 +47,8 @@ class SpringClients {
   }
 
  private:
-  void copy(const std::string& key, const std::string& name, Properties& to) {
-    std::optional<Property> property = environment_.take(key);
+  void copy(const std::string& key, const std::string& name, config::Properties& to) {
+    std::optional<config::Property> property = environment_.take(key);
     if (!property) return;
     if (const std::string word = lower_case(stripped(property->value)); name == "enable.auto.commit")
       property->value = is_among(word, "yes on 1") ? "true" : is_among(word, "no off 0") ? "false" : word;
@@ -56,8 +56,8 @@ class SpringClients {
   }
 
   /// Kafka ignores another spelling of one of its names.
-  void copy_map(const std::string& prefix, Properties& to) {
-    const Properties map = environment_.take_map(prefix);
+  void copy_map(const std::string& prefix, config::Properties& to) {
+    const config::Properties map = environment_.take_map(prefix);
     for (const auto& [name, property] : map.all()) {
       std::string meant;
       for (const keys::RealKey& row : keys::table_of(kafka_system(streams_))->keys)
@@ -67,13 +67,13 @@ class SpringClients {
         to.set(name, property);
       else
         settings_.findings.without_effect(
-            printable_name(property.key),
+            config::printable_name(property.key),
             fmt::format("{}: Kafka gets this spelling, and knows only {}", property.place, meant));
     }
   }
 
-  Properties boot_client(const std::string& client) {
-    Properties properties;
+  config::Properties boot_client(const std::string& client) {
+    config::Properties properties;
     copy_map("spring.kafka.properties", properties);
     for (const auto& [key, name] : kSpringKeys)
       if (key.starts_with(client)) copy("spring.kafka." + std::string(key), std::string(name), properties);
@@ -83,19 +83,19 @@ class SpringClients {
 
   /// Boot's settings of a consumer or producer, and above them those of the `binder`. The binder removes a group id,
   /// and Boot's Boolean for automatic commits, but not the same word in a map, which is a string.
-  Properties binder_client(const std::string& binder, const std::string& client) {
-    Properties properties = boot_client(client);
-    Properties common;
+  config::Properties binder_client(const std::string& binder, const std::string& client) {
+    config::Properties properties = boot_client(client);
+    config::Properties common;
     copy_map(binder + "configuration", common);
     // Kafka Streams also gets these without a prefix, so here they only replace Boot's.
     for (const auto& [name, property] : common.all())
       if (!streams_ || properties.find({name}) || is_setting_of(client, name)) properties.set(name, property);
     copy_map(binder + client + "-properties", properties);
-    const auto remove = [&](const char* name, const std::optional<Property>& ignored) {
-      if (!ignored || properties.find({name}).value_or(Property()).key != ignored->key) return;
+    const auto remove = [&](const char* name, const std::optional<config::Property>& ignored) {
+      if (!ignored || properties.find({name}).value_or(config::Property()).key != ignored->key) return;
       properties.erase(name);
       if (!streams_ && client == "consumer")
-        settings_.findings.without_effect(printable_name(ignored->key),
+        settings_.findings.without_effect(config::printable_name(ignored->key),
                                           ignored->place + ": the Kafka binder does not apply it to bindings", false);
     };
     remove("group.id", properties.find({"group.id"}));
@@ -138,16 +138,16 @@ class SpringClients {
     return is_selected(name) || std::ranges::none_of(bindings(true), is_selected);
   }
 
-  Properties input_binding(const std::string& name) {
-    Properties consumer;
-    consumer.set("auto.commit.interval.ms", implied("the default of the Kafka binder", "100"));
+  config::Properties input_binding(const std::string& name) {
+    config::Properties consumer;
+    consumer.set("auto.commit.interval.ms", config::implied("the default of the Kafka binder", "100"));
     for (const std::string& level : {std::string(), name}) copy(binding_key("", level, "group"), "group.id", consumer);
     if (!consumer.find({"group.id"}) && is_simulated(name))
-      settings_.findings.unresolved(printable_name(binding_key("", name, "group")),
+      settings_.findings.unresolved(config::printable_name(binding_key("", name, "group")),
                                     "it is not set, so each process reads all records, and a new one skips those that "
                                     "it has missed; the model has one consumer group");
-    consumer.set("auto.offset.reset",
-                 implied("the default of the Kafka binder", consumer.find({"group.id"}) ? "earliest" : "latest"));
+    consumer.set("auto.offset.reset", config::implied("the default of the Kafka binder",
+                                                      consumer.find({"group.id"}) ? "earliest" : "latest"));
     consumer.add_all(binder_client(kCloudStream + std::string("kafka.binder."), "consumer"));
     for (const std::string& level : {std::string(), name}) {
       copy_map(binding_key("kafka.", level, "consumer.configuration"), consumer);
@@ -160,17 +160,18 @@ class SpringClients {
   }
 
   /// The binder's own name for linger.ms counts only without Kafka's. A later one of `keys` wins.
-  void add_batch_timeout(const std::vector<std::string>& keys, Properties& producer) {
-    Property linger = implied("the default of the Kafka binder", "0");
+  void add_batch_timeout(const std::vector<std::string>& keys, config::Properties& producer) {
+    config::Property linger = config::implied("the default of the Kafka binder", "0");
     for (const std::string& key : keys) linger = environment_.take(key).value_or(linger);
     if (!producer.find({"linger.ms"})) producer.set("linger.ms", linger);
   }
 
-  void add_sync_of_outputs(Properties& consumer) {
-    const std::optional<Property> of_all = environment_.take(binding_key("kafka.", "", "producer.sync"));
-    std::vector<Property> outputs;
+  void add_sync_of_outputs(config::Properties& consumer) {
+    const std::optional<config::Property> of_all = environment_.take(binding_key("kafka.", "", "producer.sync"));
+    std::vector<config::Property> outputs;
     for (const std::string& name : bindings(false)) {
-      const Property unset = implied("the binding " + printable_name(name) + " has no producer.sync", "false");
+      const config::Property unset =
+          config::implied("the binding " + config::printable_name(name) + " has no producer.sync", "false");
       outputs.push_back(
           environment_.take(binding_key("kafka.", name, "producer.sync")).value_or(of_all.value_or(unset)));
     }
@@ -179,19 +180,20 @@ class SpringClients {
   }
 
   /// With transactions, all bindings share the binder's producer.
-  Properties binder_producer() {
+  config::Properties binder_producer() {
     const std::string binder = kCloudStream + std::string("kafka.binder.");
-    Properties shared;
+    config::Properties shared;
     copy(binder + "transaction.transaction-id-prefix", "transactional.id", shared);
     const bool transactional = !shared.all().empty();
-    if (!transactional && !bindings(false).empty()) shared.set("acks", implied("the default of the Kafka binder", "1"));
+    if (!transactional && !bindings(false).empty())
+      shared.set("acks", config::implied("the default of the Kafka binder", "1"));
     copy(binder + "required-acks", "acks", shared);
     shared.add_all(binder_client(binder, "producer"));
     if (transactional) {
       copy_map(binder + "transaction.producer.configuration", shared);
       add_batch_timeout({binder + "transaction.producer.batch-timeout"}, shared);
     }
-    std::vector<Properties> outputs;
+    std::vector<config::Properties> outputs;
     for (const std::string& name : transactional ? std::set<std::string>() : bindings(false)) {
       outputs.push_back(shared);
       for (const std::string& level : {std::string(), name})
@@ -200,12 +202,12 @@ class SpringClients {
           {binding_key("kafka.", "", "producer.batch-timeout"), binding_key("kafka.", name, "producer.batch-timeout")},
           outputs.back());
     }
-    return outputs.empty() ? shared : common_properties(outputs, "differs between the output bindings", true);
+    return outputs.empty() ? shared : config::common_properties(outputs, "differs between the output bindings", true);
   }
 
-  Properties consumer_client() {
-    Properties consumer;
-    Properties producer;
+  config::Properties consumer_client() {
+    config::Properties consumer;
+    config::Properties producer;
     // An application may use the binder only for its output, and a @KafkaListener for its input.
     const bool listener = !environment_.children("spring.kafka.consumer").empty() ||
                           !environment_.children("spring.kafka.listener").empty();
@@ -215,7 +217,7 @@ class SpringClients {
       copy(kConcurrency, kConcurrency, consumer);
       copy("spring.kafka.listener.ack-mode", kAckMode, consumer);
     } else {
-      std::map<std::string, Properties> inputs;
+      std::map<std::string, config::Properties> inputs;
       for (const std::string& name : bindings(true)) inputs[name] = input_binding(name);
       if (inputs.size() > 1) settings_.findings.not_simulated("more than one input binding");
       consumer = inputs.empty() ? input_binding("") : selected_input(inputs, selection_);
@@ -226,18 +228,18 @@ class SpringClients {
     for (const char* key : {"spring.kafka.listener.ack-count", "spring.kafka.listener.ack-time"})
       environment_.take(key);
     if (!consumer.find({kAckMode}))
-      consumer.set(kAckMode, implied("the default of Spring's listener container", "batch"));
+      consumer.set(kAckMode, config::implied("the default of Spring's listener container", "batch"));
     add_sync_of_outputs(consumer);
     return consumer_with_producer(consumer, producer);
   }
 
-  Properties streams_client() {
-    Properties client = boot_client("streams");
+  config::Properties streams_client() {
+    config::Properties client = boot_client("streams");
     const std::string binder = kCloudStream + std::string("kafka.streams.binder.");
     copy(binder + "application-id", "application.id", client);
     copy_map(binder + "configuration", client);
     for (const std::string& own : words_of(has_streams_binder() ? "consumer producer" : "")) {
-      const Properties merged = binder_client(binder, own);
+      const config::Properties merged = binder_client(binder, own);
       for (const auto& [name, property] : merged.all())
         // A setting is left out if `client` has it already, or if only the other client reads it.
         if (is_setting_of(own, name) ||
@@ -247,9 +249,9 @@ class SpringClients {
     // Each function is an application of its own, whose bindings are named after it.
     std::set<std::string> functions = environment_.children(binder + "functions");
     for (const std::string& name : bindings(true)) functions.insert(name.substr(0, name.find("-in-")));
-    std::map<std::string, Properties> applications;
+    std::map<std::string, config::Properties> applications;
     for (const std::string& function : functions) {
-      Properties& own = applications[function] = client;
+      config::Properties& own = applications[function] = client;
       copy_map(fmt::format("{}functions.{}.configuration", binder, function), own);
       for (const std::string& name : bindings(true)) {
         if (name.substr(0, name.find("-in-")) != function) continue;
@@ -260,12 +262,12 @@ class SpringClients {
     return applications.empty() ? client : selected_input(applications, selection_);
   }
 
-  void sort_unread(const std::string& name, const Property& property) {
+  void sort_unread(const std::string& name, const config::Property& property) {
     const std::vector<std::string> parts = words_of(name, ".");
     const std::string section = name.starts_with("spring.kafka.") && parts.size() > 2 ? letters_of(parts[2]) : "";
     const bool client = is_among(section, "consumer producer streams") && !mentions(name, ".cleanup.");
-    if (client && could_change_verdict(kafka_rules(), name, property.value))
-      settings_.findings.without_effect(printable_name(property.key),
+    if (client && config::could_change_verdict(kafka_rules(), name, property.value))
+      settings_.findings.without_effect(config::printable_name(property.key),
                                         property.place + ": Spring Boot has no such property");
     else if (is_among(section,
                       "consumer producer streams listener admin template retry jaas ssl security clientid "
@@ -277,14 +279,14 @@ class SpringClients {
   }
 
   SpringEnvironment environment_;
-  const Selection& selection_;
+  const config::Selection& selection_;
   bool streams_;
   ClientSettings settings_;
 };
 
 }  // namespace
 
-ClientSettings spring_clients(SpringEnvironment environment, const Selection& selection, bool streams) {
+ClientSettings spring_clients(SpringEnvironment environment, const config::Selection& selection, bool streams) {
   return SpringClients(std::move(environment), selection, streams).read();
 }
 

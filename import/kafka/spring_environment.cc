@@ -43,8 +43,8 @@ std::string map_key(std::span<const std::string> parts) {
 
 SpringEnvironment::SpringEnvironment(const std::vector<SpringSource>& sources) {
   for (size_t i = 0; i < sources.size(); ++i) {
-    Properties latest;
-    for (const Property& property : sources[i].properties) latest.add(property);
+    config::Properties latest;
+    for (const config::Property& property : sources[i].properties) latest.add(property);
     for (const auto& [key, property] : latest.all()) {
       entries_.push_back({property, parts_of_name(key, sources[i].variables), i, sources[i].variables});
       by_name_.emplace(uniform_name(entries_.back().parts), entries_.size() - 1);
@@ -53,7 +53,7 @@ SpringEnvironment::SpringEnvironment(const std::vector<SpringSource>& sources) {
 }
 
 /// A variable can have an underscore for each dash of a name, or for none.
-std::optional<Property> SpringEnvironment::find(const std::vector<std::string>& parts) {
+std::optional<config::Property> SpringEnvironment::find(const std::vector<std::string>& parts) {
   const std::string name = uniform_name(parts);
   const std::string legacy = uniform_name(words_of(map_key(parts), ".-"));
   std::set<size_t> matches;
@@ -62,7 +62,7 @@ std::optional<Property> SpringEnvironment::find(const std::vector<std::string>& 
       if (each == name || (entries_[match->second].variable && !mentions(name, "["))) matches.insert(match->second);
   if (matches.empty()) return {};
   const Entry& first = entries_[*matches.begin()];
-  Property property = first.property;
+  config::Property property = first.property;
   for (const size_t match : matches) {
     Entry& entry = entries_[match];
     entry.read = true;
@@ -73,8 +73,8 @@ std::optional<Property> SpringEnvironment::find(const std::vector<std::string>& 
 }
 
 /// Only a name in its canonical form is relaxed.
-std::optional<Property> SpringEnvironment::placeholder(const std::string& name) {
-  if (name.starts_with("random.")) return Property{name, "", "", "is random"};
+std::optional<config::Property> SpringEnvironment::placeholder(const std::string& name) {
+  if (name.starts_with("random.")) return config::Property{name, "", "", "is random"};
   if (name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789.-[]") == std::string::npos)
     return find(parts_of_name(name));
   const std::string variable = replaced(replaced(name, ".", "_"), "-", "_");
@@ -87,27 +87,27 @@ std::optional<Property> SpringEnvironment::placeholder(const std::string& name) 
   return {};
 }
 
-Property SpringEnvironment::with_values(const Property& property) {
-  return resolved(
+config::Property SpringEnvironment::with_values(const config::Property& property) {
+  return config::resolved(
       property, [this](const std::string& name) { return placeholder(name); }, false);
 }
 
-std::optional<Property> SpringEnvironment::take(const std::string& name) {
-  std::optional<Property> property = find(parts_of_name(name));
+std::optional<config::Property> SpringEnvironment::take(const std::string& name) {
+  std::optional<config::Property> property = find(parts_of_name(name));
   if (property) property = with_values(*property);
   return property && stripped(property->value).empty() && property->unknown.empty() ? std::nullopt : property;
 }
 
-std::optional<Property> SpringEnvironment::take_list(const std::string& name, bool all) {
+std::optional<config::Property> SpringEnvironment::take_list(const std::string& name, bool all) {
   const std::string list = uniform_name(parts_of_name(name));
-  std::optional<Property> joined;
+  std::optional<config::Property> joined;
   size_t source = 0;
   for (Entry& entry : entries_) {
     const std::string own = uniform_name(entry.parts);
     if (!own.starts_with(list) || own.find_first_not_of("0123456789.", list.size()) != std::string::npos) continue;
     entry.read = true;
     if (joined && entry.source != source && !all) continue;
-    const Property item = with_values(entry.property);
+    const config::Property item = with_values(entry.property);
     source = entry.source;
     if (!joined) {
       joined = item;
@@ -120,10 +120,10 @@ std::optional<Property> SpringEnvironment::take_list(const std::string& name, bo
   return joined;
 }
 
-Properties SpringEnvironment::take_map(const std::string& prefix) {
+config::Properties SpringEnvironment::take_map(const std::string& prefix) {
   const NameParts head = parts_of_name(prefix);
   const std::string wanted = uniform_name(head);
-  Properties map;
+  config::Properties map;
   for (Entry& entry : entries_) {
     if (entry.parts.size() <= head.size() || uniform_name(std::span(entry.parts).first(head.size())) != wanted)
       continue;
@@ -145,8 +145,8 @@ std::set<std::string> SpringEnvironment::children(const std::string& prefix) con
   return spelled;
 }
 
-std::vector<std::pair<std::string, Property>> SpringEnvironment::unread() {
-  std::vector<std::pair<std::string, Property>> left;
+std::vector<std::pair<std::string, config::Property>> SpringEnvironment::unread() {
+  std::vector<std::pair<std::string, config::Property>> left;
   for (const Entry& entry : entries_)
     if (!entry.read && !entry.property.value.empty())
       left.emplace_back(lower_case(map_key(entry.parts)), with_values(find(entry.parts).value_or(entry.property)));

@@ -49,28 +49,28 @@ struct SpringDocument {
   }
 };
 
-void flatten_json(const Json& json, const Property& named, SpringSource& out) {
+void flatten_json(const config::Json& json, const config::Property& named, SpringSource& out) {
   for (const std::string& field : json.fields())
     flatten_json(json[field], {named.key + (named.key.empty() ? "" : ".") + field, "", named.place}, out);
   size_t index = 0;
-  for (const Json& item : json.items())
+  for (const config::Json& item : json.items())
     flatten_json(item, {fmt::format("{}[{}]", named.key, index++), "", named.place}, out);
   if (json.is_object() || json.is_array() || json.is_null()) return;
   out.properties.push_back({named.key, json.literal(), named.place,
                             json.text() == "******" ? "is masked; see the endpoint's setting show-values" : ""});
 }
 
-Result<std::vector<SpringSource>> actuator_sources(const TextFile& file) {
-  const Result<Json> response = Json::parse(file.text, file.name);
+Result<std::vector<SpringSource>> actuator_sources(const config::TextFile& file) {
+  const Result<config::Json> response = config::Json::parse(file.text, file.name);
   if (!response) return tl::unexpected(response.error());
   std::vector<SpringSource> sources(1);
-  for (const Json& source : (*response)["propertySources"].items()) {
+  for (const config::Json& source : (*response)["propertySources"].items()) {
     sources.push_back({.variables = source["name"].text() == "systemEnvironment"});
     for (const std::string& name : source["properties"].fields())
       flatten_json(source["properties"][name]["value"], {name, "", file.place(1)}, sources.back());
   }
   for (const std::string& context : (*response)["contexts"].fields()) {
-    const Json beans = (*response)["contexts"][context]["beans"];
+    const config::Json beans = (*response)["contexts"][context]["beans"];
     for (const std::string& name : beans.fields())
       if (const std::string prefix = beans[name]["prefix"].text();
           prefix == "spring.kafka" || prefix.starts_with("spring.cloud.stream"))
@@ -85,16 +85,16 @@ class SpringApplication {
     JvmOptions jvm = jvm_options(inputs.pods, findings_);
     overrides_ = {{std::move(jvm.arguments)}, {}, {std::move(jvm.system_properties)}, {.variables = true}};
     for (const auto& [name, variable] : inputs.pods.environment.all()) overrides_.back().properties.push_back(variable);
-    const std::optional<Property> text = SpringEnvironment(overrides_).take("spring.application.json");
+    const std::optional<config::Property> text = SpringEnvironment(overrides_).take("spring.application.json");
     if (!text) return;
-    const Result<Json> json = Json::parse(text->value, "");
+    const Result<config::Json> json = config::Json::parse(text->value, "");
     if (json) flatten_json(*json, {"", "", text->place}, overrides_[1]);
     if (!json)
       findings_.unresolved("SPRING_APPLICATION_JSON", text->place + ": it can set any property, and is unknown");
   }
 
-  Result<void> add(const TextFile& file) {
-    const Result<std::vector<std::vector<Property>>> documents = configuration_documents(file);
+  Result<void> add(const config::TextFile& file) {
+    const Result<std::vector<std::vector<config::Property>>> documents = configuration_documents(file);
     if (!documents) return tl::unexpected(documents.error());
     if (documents_.size() + documents->size() > kMostSpringDocuments)
       return file.error(0, fmt::format("the files have more than the limit of {} documents", kMostSpringDocuments));
@@ -106,7 +106,7 @@ class SpringApplication {
                        : file.base.ends_with(".yml")      ? 1
                                                           : 2;
     names_.push_back(file.base);
-    for (const std::vector<Property>& properties : *documents)
+    for (const std::vector<config::Property>& properties : *documents)
       if (!properties.empty())
         add({{properties},
              properties.front().place,
@@ -142,11 +142,13 @@ class SpringApplication {
   void add(SpringDocument document) {
     SpringEnvironment own({document.source});
     for (const char* key : {"spring.profiles", "spring.config.activate.on-profile"})
-      if (const std::optional<Property> expression = own.take_list(key)) document.on_profile = expression->value;
-    if (const std::optional<Property> platform = own.take("spring.config.activate.on-cloud-platform")) {
+      if (const std::optional<config::Property> expression = own.take_list(key))
+        document.on_profile = expression->value;
+    if (const std::optional<config::Property> platform = own.take("spring.config.activate.on-cloud-platform")) {
       const std::string& kind = inputs_.pods.kind;
       if (kind.empty())
-        for (Property& property : document.source.properties) property.unknown = "depends on the cloud platform";
+        for (config::Property& property : document.source.properties)
+          property.unknown = "depends on the cloud platform";
       else if (lower_case(platform->value) != (kind == "Compose" ? "none" : "kubernetes"))
         return findings_.without_effect("the document at " + document.place, "it is for another platform", false);
     }
@@ -171,7 +173,7 @@ class SpringApplication {
   }
 
   /// A profile is followed by the members of its group.
-  void activate(const std::optional<Property>& list, SpringEnvironment& environment) {
+  void activate(const std::optional<config::Property>& list, SpringEnvironment& environment) {
     if (!list) return;
     if (!list->unknown.empty() || (list->assumed && inputs_.pods.kind.empty())) {
       doubt_ = list->from() + " " + (list->unknown.empty() ? "is uncertain" : list->unknown);
@@ -192,17 +194,17 @@ class SpringApplication {
         files.push_back(document.file_profile);
     const bool deployed = !inputs_.pods.kind.empty() || !inputs_.pods.environment.all().empty();
     const std::string& given = inputs_.selection.profile;
-    std::optional<Property> active =
-        given.empty() ? environment.take_list("spring.profiles.active") : implied("", given);
-    const std::optional<Property> fallback = environment.take_list("spring.profiles.default");
+    std::optional<config::Property> active =
+        given.empty() ? environment.take_list("spring.profiles.active") : config::implied("", given);
+    const std::optional<config::Property> fallback = environment.take_list("spring.profiles.default");
     if (!active && !fallback && !deployed && files.size() == 1) {
-      active = implied("", files.front());
+      active = config::implied("", files.front());
       findings_.remark(fmt::format("The profile {} is taken as active, because its file is the only one given.",
                                    escape::excerpt(files.front())));
     }
     activate(environment.take_list("spring.profiles.include", true), environment);
     activate(active, environment);
-    if (active_.empty()) activate(fallback.value_or(implied("", "default")), environment);
+    if (active_.empty()) activate(fallback.value_or(config::implied("", "default")), environment);
     if (!doubt_.empty() || !given.empty()) return;
     const auto is_active = [&](const std::string& profile) { return std::ranges::count(active_, profile) != 0; };
     if (!active && !fallback)
@@ -233,12 +235,12 @@ class SpringApplication {
                  : std::ranges::count(names_, name) != 0;
     };
     for (const char* key : {"spring.config.import", "spring.config.additional-location", "spring.config.location"})
-      if (const std::optional<Property> locations = environment.take_list(key, true);
+      if (const std::optional<config::Property> locations = environment.take_list(key, true);
           locations && !std::ranges::all_of(words_of(locations->value, ",; "), is_given))
         findings_.unresolved(key, locations->place + ": these sources can set any property; add their files");
     // These replace the usual files, so it is unknown which of the given ones are read.
     for (const char* key : {"spring.config.location", "spring.config.name"})
-      if (const std::optional<Property> own = environment.take_list(key); own && names_.size() > 1)
+      if (const std::optional<config::Property> own = environment.take_list(key); own && names_.size() > 1)
         findings_.unresolved(key, own->place + ": give only the files that it selects");
   }
 
@@ -255,12 +257,13 @@ class SpringApplication {
 
 }  // namespace
 
-bool is_actuator_response(const TextFile& file) {
+bool is_actuator_response(const config::TextFile& file) {
   return stripped(file.text).starts_with('{') &&
          (mentions(file.text, "\"propertySources\"") || mentions(file.text, "\"contexts\""));
 }
 
-Result<ClientSettings> spring_settings(const std::vector<TextFile>& files, const RealInputs& inputs, bool streams) {
+Result<ClientSettings> spring_settings(const std::vector<config::TextFile>& files, const RealInputs& inputs,
+                                       bool streams) {
   if (const auto response = std::ranges::find_if(files, is_actuator_response); response != files.end())
     return actuator_sources(*response).map([&](const std::vector<SpringSource>& sources) {
       ClientSettings settings = spring_clients(SpringEnvironment(sources), inputs.selection, streams);
@@ -270,7 +273,7 @@ Result<ClientSettings> spring_settings(const std::vector<TextFile>& files, const
       return settings;
     });
   SpringApplication application(inputs, streams);
-  for (const TextFile& file : files)
+  for (const config::TextFile& file : files)
     if (const Result<void> added = application.add(file); !added) return tl::unexpected(added.error());
   return application.settings();
 }

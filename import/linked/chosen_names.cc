@@ -7,7 +7,7 @@
 #include <algorithm>
 
 #include "env/text.h"
-#include "import/remaining.h"
+#include "io/config/remaining.h"
 
 namespace wavetank::imports {
 namespace {
@@ -36,7 +36,7 @@ std::string without_chosen_name(const std::string& key) {
   if (start >= key.size()) return key;
   const std::string owner = key.substr(0, start - 1) + ".name";
   if (is_variable) {
-    const std::vector<std::string> words = words_in_name(key);
+    const std::vector<std::string> words = config::words_in_name(key);
     const std::string ending = fmt::format("{}.{}", words[words.size() - 2], words.back());
     return fmt::format("{}.{}", owner, is_among(ending, kEndingsOfTwoWords) ? ending : words.back());
   }

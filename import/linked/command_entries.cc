@@ -15,7 +15,7 @@ class CommandSplitter {
  public:
   explicit CommandSplitter(const FileEntry& owner) : owner_(owner) {}
 
-  void split(const Command& words) {
+  void split(const config::Command& words) {
     for (size_t i = 0; i < words.size(); ++i) {
       const std::string& word = words[i];
       const bool has_next = i + 1 < words.size();
@@ -79,8 +79,8 @@ class CommandSplitter {
   }
 
   void split_script(const std::string& script) {
-    Properties assigned;
-    for (const Command& command : commands_in_script(script, "", assigned)) split(command);
+    config::Properties assigned;
+    for (const config::Command& command : config::commands_in_script(script, "", assigned)) split(command);
     for (const auto& [name, variable] : assigned.all()) add(FileEntry::Role::kVariable, name, name, variable.value);
   }
 
@@ -97,7 +97,7 @@ bool holds_jvm_options(std::string_view name) {
          (mentions_any(letters, {"java", "jvm"}) && mentions_any(letters, {"opts", "options", "args", "flags"}));
 }
 
-std::vector<FileEntry> entries_of_command(const FileEntry& owner, const Command& words) {
+std::vector<FileEntry> entries_of_command(const FileEntry& owner, const config::Command& words) {
   CommandSplitter splitter(owner);
   splitter.split(words);
   return std::move(splitter.entries);

@@ -13,6 +13,6 @@ bool holds_jvm_options(std::string_view name);
 
 /// An entry for each option and each positional argument, named as in "args[--topic]", "args[-Dname]" and "args[2]".
 /// `owner` has the name and the place of the whole command. The script after `sh -c` is split too.
-std::vector<FileEntry> entries_of_command(const FileEntry& owner, const Command& words);
+std::vector<FileEntry> entries_of_command(const FileEntry& owner, const config::Command& words);
 
 }  // namespace wavetank::imports

@@ -15,9 +15,9 @@
 #include "import/linked/command_entries.h"
 #include "import/linked/key_secrecy.h"
 #include "import/linked/sql_entries.h"
-#include "import/remaining.h"
 #include "import/systems/flink_files.h"
-#include "import/systems/sql_script.h"
+#include "io/config/remaining.h"
+#include "io/config/sql_script.h"
 
 namespace wavetank::imports {
 namespace {
@@ -31,15 +31,15 @@ constexpr int kMaxEmbedding = 3;
 int line_of_place(const std::string& place) { return std::atoi(place.c_str() + place.rfind(':') + 1); }
 
 /// Also "inputTopic=orders", and a dotted key without a value.
-bool is_key_of_properties(const Property& property) {
+bool is_key_of_properties(const config::Property& property) {
   const bool is_empty = property.value.empty() && mentions(property.key, ".");
-  return looks_like_a_setting({lower_case(property.key), is_empty ? "empty" : property.value});
+  return config::looks_like_a_setting({lower_case(property.key), is_empty ? "empty" : property.value});
 }
 
 /// "secretKeyRef.key url, secretKeyRef.name database"
-std::string reference_text(const Node& reference, const TextFile& file) {
+std::string reference_text(const Node& reference, const config::TextFile& file) {
   std::set<std::string> parts;
-  for (const Property& part : flattened(reference, file)) parts.insert(part.key + " " + part.value);
+  for (const config::Property& part : config::flattened(reference, file)) parts.insert(part.key + " " + part.value);
   return fmt::to_string(fmt::join(parts, ", "));
 }
 
@@ -47,12 +47,12 @@ class EntryReader {
  public:
   EntryReader(const Importer& importer, const RealInputs& inputs) : importer_(importer), inputs_(inputs) {}
 
-  void read_file(const TextFile& file) {
+  void read_file(const config::TextFile& file) {
     if (is_environment_file(file)) {
-      Properties variables;
+      config::Properties variables;
       read_environment_file(file, variables);
       for (const auto& [name, variable] : variables.all()) add_property(EntryRole::kVariable, variable);
-    } else if (is_manifest(file)) {
+    } else if (config::is_manifest(file)) {
       read_manifest(file);
     } else if (importer_.name == "flink" && is_sql(file)) {
       read_sql(file);
@@ -85,22 +85,22 @@ class EntryReader {
     const std::string letters = letters_of(own);
     const bool has_options = mentions_any(letters, {"opts", "options", "args"}) && entry.value.starts_with('-');
     if (has_options && role != EntryRole::kSecret && !is_secret_name(own))
-      add_command(entry, split_arguments(replaced(entry.value, "\n", " ")));
+      add_command(entry, config::split_arguments(replaced(entry.value, "\n", " ")));
     else
       entries.push_back(std::move(entry));
   }
 
-  void add_command(const FileEntry& owner, const Command& words) {
+  void add_command(const FileEntry& owner, const config::Command& words) {
     std::ranges::move(entries_of_command(owner, words), std::back_inserter(entries));
   }
 
-  void add_property(EntryRole role, const Property& property) {
+  void add_property(EntryRole role, const config::Property& property) {
     add(role, property.key, property.key, property.value, line_of_place(property.place));
   }
 
-  void add_java_properties(EntryRole role, const std::vector<Property>& properties) {
+  void add_java_properties(EntryRole role, const std::vector<config::Property>& properties) {
     const std::string outer = scope_;
-    for (const Property& property : properties)
+    for (const config::Property& property : properties)
       if (property.key.starts_with('['))
         scope_ = outer + property.key;
       else if (is_key_of_properties(property))
@@ -110,26 +110,26 @@ class EntryReader {
     scope_ = outer;
   }
 
-  void read_configuration(const TextFile& file) {
+  void read_configuration(const config::TextFile& file) {
     if (importer_.name == "flink") {
-      for (const Property& option : flink_options_in(file)) add_property(EntryRole::kOption, option);
+      for (const config::Property& option : config::flink_options_in(file)) add_property(EntryRole::kOption, option);
       return;
     }
-    if (importer_.name == "spark") return add_java_properties(EntryRole::kOption, parse_java_properties(file));
-    for (const auto& document : configuration_documents(file).value_or(std::vector<std::vector<Property>>())) {
-      const auto profile = std::ranges::find_if(document, [](const Property& each) {
+    if (importer_.name == "spark") return add_java_properties(EntryRole::kOption, config::parse_java_properties(file));
+    for (const auto& document : configuration_documents(file).value_or(std::vector<std::vector<config::Property>>())) {
+      const auto profile = std::ranges::find_if(document, [](const config::Property& each) {
         return is_among(letters_of(each.key), "springconfigactivateonprofile springprofiles");
       });
       within(profile == document.end() ? "" : profile->value, [&] {
-        if (!is_yaml(file)) return add_java_properties(EntryRole::kOption, document);
-        for (const Property& property : document) add_property(EntryRole::kOption, property);
+        if (!config::is_yaml(file)) return add_java_properties(EntryRole::kOption, document);
+        for (const config::Property& property : document) add_property(EntryRole::kOption, property);
       });
     }
   }
 
   /// A program or a log has no keys of its own, so the settings that the importer found in it stand for them.
-  void read_resolved(const TextFile& file) {
-    const auto is_here = [&](const Property& property) {
+  void read_resolved(const config::TextFile& file) {
+    const auto is_here = [&](const config::Property& property) {
       const int line = line_of_place(property.place) - file.lines_before;
       return property.place.starts_with(file.name + ":") && line > 0 && line <= std::ssize(lines_of(file.text));
     };
@@ -137,14 +137,14 @@ class EntryReader {
     const EntryRole role = importer_.name == "celery" ? EntryRole::kOption : EntryRole::kEngineValue;
     for (const auto& [name, property] : inputs_.settings.all())
       if (is_here(property)) add(role, name, name, property.value, line_of_place(property.place));
-    for (const Property& property : inputs_.custom)
+    for (const config::Property& property : inputs_.custom)
       if (is_here(property)) add_property(EntryRole::kOption, property);
   }
 
-  void read_sql(const TextFile& file) {
-    const Properties session = session_options(file);
+  void read_sql(const config::TextFile& file) {
+    const config::Properties session = config::session_options(file);
     for (const auto& [name, option] : session.all()) add_property(EntryRole::kOption, option);
-    for (const auto& [table, options] : table_options(file))
+    for (const auto& [table, options] : config::table_options(file))
       for (const auto& [name, option] : options.all())
         add(EntryRole::kEngineValue, fmt::format("{}.{}", table, name), name, option.value,
             line_of_place(option.place));
@@ -154,12 +154,12 @@ class EntryReader {
     }
   }
 
-  void read_embedded(const TextFile& file) {
+  void read_embedded(const config::TextFile& file) {
     const bool is_logging = mentions_any(lower_case(file.base), {"log4j", "logback", "logging"});
     if (is_logging && file.base.ends_with(".properties")) {
-      within(file.base, [&] { add_java_properties(EntryRole::kLogging, parse_java_properties(file)); });
+      within(file.base, [&] { add_java_properties(EntryRole::kLogging, config::parse_java_properties(file)); });
     } else if (!is_logging && depth_ < kMaxEmbedding &&
-               (is_manifest(file) || importer_.recognises(file).value_or(false))) {
+               (config::is_manifest(file) || importer_.recognises(file).value_or(false))) {
       ++depth_;
       within(file.base, [&] { read_file(file); });
       --depth_;
@@ -168,14 +168,14 @@ class EntryReader {
     }
   }
 
-  void read_manifest(const TextFile& file) {
-    const std::vector<Resource> all = resources_in({file}).value_or(std::vector<Resource>());
+  void read_manifest(const config::TextFile& file) {
+    const std::vector<config::Resource> all = config::resources_in({file}).value_or(std::vector<config::Resource>());
     const std::string outer = resource_;
     const std::string outer_path = std::exchange(path_, "");
-    for (const Resource& resource : all) {
+    for (const config::Resource& resource : all) {
       if (!resource.at("items").items.empty()) continue;
       resource_ = resource.kind();
-      const auto same_kind = [&](const Resource& other) { return other.kind() == resource.kind(); };
+      const auto same_kind = [&](const config::Resource& other) { return other.kind() == resource.kind(); };
       within(std::ranges::count_if(all, same_kind) > 1 ? resource_ + " " + resource.name() : resource_, [&] {
         for (const Node::Entry& entry : resource.root.entries) read_field(entry, "", resource.file);
       });
@@ -184,7 +184,7 @@ class EntryReader {
     path_ = outer_path;
   }
 
-  void read_field(const Node::Entry& field, const std::string& prefix, const TextFile& file) {
+  void read_field(const Node::Entry& field, const std::string& prefix, const config::TextFile& file) {
     const size_t outer = path_.size();
     const bool is_chosen = resource_.empty() && is_among(path_, "services. volumes. networks. configs. secrets.");
     path_ += (is_chosen ? "name" : field.key) + ".";
@@ -192,7 +192,7 @@ class EntryReader {
     path_.resize(outer);
   }
 
-  void read_value(const Node::Entry& field, const std::string& prefix, const TextFile& file) {
+  void read_value(const Node::Entry& field, const std::string& prefix, const config::TextFile& file) {
     const Node& node = field.value;
     const std::string name = prefix + field.key;
     const int line = file.lines_before + field.line;
@@ -201,13 +201,14 @@ class EntryReader {
       for (const Node::Entry& each : node.entries)
         add(EntryRole::kSecret, name + "." + each.key, each.key, "", file.lines_before + each.line);
     } else if (is_among(field.key, "flinkConfiguration sparkConf") && node.kind == Node::Kind::kMap) {
-      for (const Property& option : flattened(node, file)) add_property(EntryRole::kOption, option);
+      for (const config::Property& option : config::flattened(node, file)) add_property(EntryRole::kOption, option);
     } else if ((resource_ == "ConfigMap" && name == "data") || field.key == "logConfiguration") {
       read_data(node, name + ".", file);
     } else if (is_among(field.key, "env envVars environment") && node.kind != Node::Kind::kScalar) {
       read_variables(node, name + ".", file);
     } else if (is_among(field.key, "command args arguments entrypoint") && node.kind != Node::Kind::kMap) {
-      Command words = node.kind == Node::Kind::kScalar ? Command{"-c", node.text + " "} : Command();
+      config::Command words =
+          node.kind == Node::Kind::kScalar ? config::Command{"-c", node.text + " "} : config::Command();
       for (const Node& item : node.items) words.push_back(item.text);
       add_command({.name = name, .line = line, .scope = scope_, .resource = resource_, .context = context()}, words);
     } else if (node.kind == Node::Kind::kList) {
@@ -221,7 +222,7 @@ class EntryReader {
     }
   }
 
-  void read_list(const Node::Entry& field, const std::string& name, const TextFile& file) {
+  void read_list(const Node::Entry& field, const std::string& name, const config::TextFile& file) {
     std::multiset<std::string> scalars;
     std::map<std::string, int> seen;
     for (const Node& item : field.value.items) {
@@ -229,7 +230,7 @@ class EntryReader {
         scalars.insert(item.text);
         continue;
       }
-      const std::string id = field_at(item, "name").text + field_at(item, "metadata.name").text;
+      const std::string id = config::field_at(item, "name").text + config::field_at(item, "metadata.name").text;
       const int nth = seen[id]++;
       const std::string prefix = fmt::format("{}.{}{}.", name, id, id.empty() || nth > 0 ? std::to_string(nth) : "");
       for (const Node::Entry& entry : item.entries)
@@ -239,7 +240,7 @@ class EntryReader {
       add(EntryRole::kField, name, field.key, fmt::to_string(fmt::join(scalars, ", ")), file.lines_before + field.line);
   }
 
-  void read_data(const Node& data, const std::string& prefix, const TextFile& file) {
+  void read_data(const Node& data, const std::string& prefix, const config::TextFile& file) {
     for (const Node::Entry& entry : data.entries)
       if (const int line = file.lines_before + entry.line; mentions(entry.value.text, "\n"))
         read_embedded({file.name, entry.value.text, line, entry.key, true});
@@ -249,7 +250,7 @@ class EntryReader {
   }
 
   /// Kubernetes has a list of maps, and Compose a map or a list of "NAME=VALUE".
-  void read_variables(const Node& variables, const std::string& prefix, const TextFile& file) {
+  void read_variables(const Node& variables, const std::string& prefix, const config::TextFile& file) {
     const auto add_variable = [&](const std::string& name, const std::string& value, int line) {
       if (name == "FLINK_PROPERTIES")
         within(prefix + name, [&] { read_configuration({file.name, value, file.lines_before + line, name, true}); });
@@ -259,13 +260,13 @@ class EntryReader {
     for (const Node::Entry& entry : variables.entries) add_variable(entry.key, entry.value.text, entry.line);
     for (const Node& item : variables.items) {
       const size_t equals = std::min(item.text.find('='), item.text.size());
-      const std::string& name = field_at(item, "name").text;
+      const std::string& name = config::field_at(item, "name").text;
       if (item.kind == Node::Kind::kScalar)
         add_variable(item.text.substr(0, equals), item.text.substr(std::min(equals + 1, item.text.size())), item.line);
       else if (const Node* const value = item.find("value"))
         add_variable(name, value->text, name == "FLINK_PROPERTIES" ? value->line : item.line);
       else
-        add_variable(name, reference_text(field_at(item, "valueFrom"), file), item.line);
+        add_variable(name, reference_text(config::field_at(item, "valueFrom"), file), item.line);
     }
   }
 
@@ -279,7 +280,8 @@ class EntryReader {
 
 }  // namespace
 
-std::vector<FileEntry> entries_of_file(const TextFile& file, const Importer& importer, const RealInputs& inputs) {
+std::vector<FileEntry> entries_of_file(const config::TextFile& file, const Importer& importer,
+                                       const RealInputs& inputs) {
   EntryReader reader(importer, inputs);
   reader.read_file(file);
   std::set<std::pair<std::string, std::string>> later;

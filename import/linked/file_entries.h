@@ -43,6 +43,7 @@ struct FileEntry {
 
 /// Of a key that is repeated within its scope, only the last. `file` must be one that read_inputs() has accepted, and
 /// `inputs` its result.
-std::vector<FileEntry> entries_of_file(const TextFile& file, const Importer& importer, const RealInputs& inputs);
+std::vector<FileEntry> entries_of_file(const config::TextFile& file, const Importer& importer,
+                                       const RealInputs& inputs);
 
 }  // namespace wavetank::imports

@@ -13,7 +13,7 @@
 #include "env/text.h"
 #include "import/linked/chosen_names.h"
 #include "import/linked/key_secrecy.h"
-#include "import/remaining.h"
+#include "io/config/remaining.h"
 
 namespace wavetank::imports {
 namespace {
@@ -157,7 +157,7 @@ constexpr std::string_view kOperatorPodFields =
 constexpr std::string_view kOperatorCodeFields =
     "spec.job.jar.uri spec.job.entry.class spec.main spec.deps spec.type spec.python.version";
 
-std::string dotted_words(std::string_view name) { return fmt::to_string(fmt::join(words_in_name(name), ".")); }
+std::string dotted_words(std::string_view name) { return fmt::to_string(fmt::join(config::words_in_name(name), ".")); }
 
 /// Whether `words` is one of the `patterns` or lies below one. A leading `*.` also matches nothing.
 bool is_in_namespace(std::string_view patterns, const std::string& words) {
@@ -206,7 +206,7 @@ KeyCategory category_of_setting(const FileEntry& entry, std::string_view importe
       return kEngineCategory;
   if (is_kafka_client_key(words) || (is_option && words == "batch.size")) return kEngineCategory;
   if (entry.role == FileEntry::Role::kArgument && is_in_namespace(kEngineFlags, words)) return kEngineCategory;
-  if (is_in_namespace(kFrameworkNamespaces, words) && could_change_verdict({}, words, entry.value))
+  if (is_in_namespace(kFrameworkNamespaces, words) && config::could_change_verdict({}, words, entry.value))
     return kEngineCategory;
   const bool locates_state = mentions_any(words, {"checkpoint", "savepoint"});
   return locates_state ? kEngineCategory : kApplicationCategory;

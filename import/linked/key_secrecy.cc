@@ -8,8 +8,9 @@
 #include <cstdlib>
 
 #include "env/text.h"
-#include "import/flink/secrets.h"
-#include "import/remaining.h"
+#include "io/config/remaining.h"
+#include "io/config/units.h"
+#include "io/secrets/redaction.h"
 
 namespace wavetank::imports {
 namespace {
@@ -67,8 +68,8 @@ std::string in_one_notation(const std::vector<std::string>& words, const std::st
   if (unit == "m" && has_word("cpu cpus core cores")) return fmt::format("{}", quantity->number / 1000);
   const bool is_size = is_among(unit.substr(0, 1), "b k g t") || is_among(unit, "mb mi mib") ||
                        (unit == "m" && has_word("memory size mem storage xmx xms"));
-  if (const auto bytes = keys::parse_real_size(value); bytes && is_size) return fmt::format("{} bytes", *bytes);
-  if (const auto time = keys::parse_real_duration(value); time && !is_size) return fmt::format("{} ns", time->ns);
+  if (const auto bytes = config::parse_real_size(value); bytes && is_size) return fmt::format("{} bytes", *bytes);
+  if (const auto time = config::parse_real_duration(value); time && !is_size) return fmt::format("{} ns", time->ns);
   return value;
 }
 
@@ -83,7 +84,7 @@ bool is_plain_value(const std::vector<std::string>& words, const std::string& va
 std::string without_credentials(const std::string& value) {
   // Azure's URLs have the container where others have the user.
   const bool azure = (value.starts_with("abfs") || value.starts_with("wasb")) && !mentions(value, "=");
-  return azure ? value : redact(value);
+  return azure ? value : secrets::redact(value);
 }
 
 std::string without_strings(const std::string& sql) {
@@ -100,7 +101,7 @@ std::string without_tokens(std::string value) {
   for (const std::string& word : words_of(value, " \t\n/.,:;=&?-_@'\"()[]{}"))
     if (word.size() >= kShortestToken && word.find_first_of("0123456789") != std::string::npos &&
         word.find_first_not_of("0123456789") != std::string::npos)
-      value = replaced(value, word, kRedacted);
+      value = replaced(value, word, secrets::kRedacted);
   return value;
 }
 
@@ -113,23 +114,23 @@ bool is_secret_name(std::string_view name) {
     return true;
   // The key of a record is no secret.
   const bool of_records = mentions_any(letters, {"serializer", "serde", "converter", "format", "fields", "subject"});
-  return std::ranges::any_of(words_in_name(name), [&](const std::string& word) {
+  return std::ranges::any_of(config::words_in_name(name), [&](const std::string& word) {
     return is_among(word, kSecretWords) || (is_among(word, "key keys") && !of_records);
   });
 }
 
 RecordedValue recorded_value(const std::string& name, const std::string& value, Disclosure disclosure) {
-  if (disclosure == Disclosure::kSecret) return {std::string(kRedacted), "", true};
-  const std::vector<std::string> words = words_in_name(name);
+  if (disclosure == Disclosure::kSecret) return {std::string(secrets::kRedacted), "", true};
+  const std::vector<std::string> words = config::words_in_name(name);
   const std::string redacted = without_credentials(value);
   const std::string checksum = fmt::format("checksum {:02x}", checksum_of(name, redacted) & 0xffU);
   if (disclosure == Disclosure::kQuery)
-    return {std::string(kRedacted), fmt::format("{} {:08x}", checksum, checksum_of(name, without_strings(value))),
-            true};
+    return {std::string(secrets::kRedacted),
+            fmt::format("{} {:08x}", checksum, checksum_of(name, without_strings(value))), true};
   if (disclosure == Disclosure::kUnknown && !is_plain_value(words, redacted)) {
     // Baselines of release 0.5 have only the checksum of such a keyword.
     const bool hidden = !is_among(replaced(replaced(lower_case(value), "-", ""), "_", ""), kDeliveryKeywords);
-    return {hidden ? std::string(kRedacted) : value, checksum, hidden};
+    return {hidden ? std::string(secrets::kRedacted) : value, checksum, hidden};
   }
   const std::string shown = without_tokens(redacted);
   // A token is too long to be guessed from its checksum.

@@ -13,7 +13,7 @@
 #include "import/linked/file_entries.h"
 #include "import/linked/key_category.h"
 #include "import/linked/key_secrecy.h"
-#include "import/remaining.h"
+#include "io/config/remaining.h"
 
 namespace wavetank::imports {
 namespace {
@@ -33,8 +33,8 @@ struct JudgedEntry {
 
 /// Whether the two names end alike, as `spec.executor.instances` and `spark.executor.instances` do.
 bool have_same_ending(const std::string& one, const std::string& other) {
-  const std::vector<std::string> words = words_in_name(one);
-  const std::vector<std::string> others = words_in_name(other);
+  const std::vector<std::string> words = config::words_in_name(one);
+  const std::vector<std::string> others = config::words_in_name(other);
   const auto compared = static_cast<ptrdiff_t>(std::min({words.size(), others.size(), size_t{2}}));
   return compared > 0 && std::equal(words.end() - compared, words.end(), others.end() - compared);
 }
@@ -63,7 +63,7 @@ void find_settings(JudgedEntry& judged, std::string_view system, const std::vect
   }
   const std::string needed_by(needed_by_setting(entry));
   for (const Choice& choice : choices) {
-    if (choice.basis == Basis::kGiven) continue;
+    if (choice.basis == config::Basis::kGiven) continue;
     const bool same = is_converted && row->ours == choice.key && *converted == choice.value;
     if (same) judged.exact = choice.value;
     // The model rounds a fraction of a core up, so it does not simulate that value.
@@ -123,7 +123,7 @@ void follow_placeholders(std::vector<JudgedEntry>& all) {
 std::string recorded_name(const JudgedEntry& judged) {
   const FileEntry& entry = judged.entry;
   if (entry.role != FileEntry::Role::kOption) return entry.name;
-  const std::string printable = printable_name(entry.own);
+  const std::string printable = config::printable_name(entry.own);
   return printable.ends_with('*') ? replaced(entry.name, entry.own, printable) : entry.name;
 }
 
@@ -174,7 +174,7 @@ Result<std::vector<LinkedKey>> linked_keys_of(const std::vector<std::string>& pa
   std::vector<FileEntry> entries;
   std::map<std::string, int> entries_at;
   for (const std::string& path : paths) {
-    const Result<TextFile> file = read_text_file(path);
+    const Result<config::TextFile> file = config::read_text_file(path);
     if (!file) return tl::unexpected(file.error());
     for (const FileEntry& entry : entries_of_file(*file, importer, inputs)) {
       all.push_back({entry, std::filesystem::path(path).lexically_normal().string(), file->place(entry.line),

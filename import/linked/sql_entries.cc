@@ -10,7 +10,7 @@
 #include <span>
 
 #include "env/text.h"
-#include "import/systems/sql_script.h"
+#include "io/config/sql_script.h"
 
 namespace wavetank::imports {
 namespace {
@@ -50,7 +50,7 @@ bool begins_with_option(SqlTokens tokens, bool in_hint) {
 
 class StatementReader {
  public:
-  explicit StatementReader(const TextFile& script) : script_(script), tables_(table_options(script)) {}
+  explicit StatementReader(const config::TextFile& script) : script_(script), tables_(config::table_options(script)) {}
 
   void read(const std::string& text, int line) {
     const std::vector<std::string> tokens = sql_tokens_of(text);
@@ -89,9 +89,10 @@ class StatementReader {
   }
 
   void begin_statement(const std::string& text, std::string verb, int line) {
-    table_ = table_after(text, lower_case(verb),
-                         "or replace temporary system materialized table view function catalog database if not exists");
-    if (std::string written = table_after(text, "insert", "into overwrite"); !written.empty()) {
+    table_ = config::table_after(
+        text, lower_case(verb),
+        "or replace temporary system materialized table view function catalog database if not exists");
+    if (std::string written = config::table_after(text, "insert", "into overwrite"); !written.empty()) {
       verb = "INSERT";
       table_ = std::move(written);
     }
@@ -128,7 +129,7 @@ class StatementReader {
 
   void add_option(const std::string& owner, const std::string& key, const std::string& value) {
     // The options that a table was created with have their own entries, and so have the hints for a written table.
-    const std::optional<Property> known = tables_[table_].find({key});
+    const std::optional<config::Property> known = tables_[table_].find({key});
     const bool is_of_table = owner == statement_ || owner.ends_with(fmt::format("OPTIONS({})", table_));
     if (is_of_table && known && known->place == script_.place(line_ - script_.lines_before) &&
         !statement_.starts_with("ALTER"))
@@ -145,8 +146,8 @@ class StatementReader {
                        .context = FileEntry::Context::kSqlOverride});
   }
 
-  const TextFile& script_;
-  std::map<std::string, Properties> tables_;
+  const config::TextFile& script_;
+  std::map<std::string, config::Properties> tables_;
   std::map<std::string, int> uses_;
   // Of the current statement:
   std::string statement_;
@@ -157,9 +158,9 @@ class StatementReader {
 
 }  // namespace
 
-std::vector<FileEntry> entries_of_statements(const TextFile& script) {
+std::vector<FileEntry> entries_of_statements(const config::TextFile& script) {
   StatementReader reader(script);
-  for (const auto& [text, line] : sql_statements(script)) reader.read(text, script.lines_before + line);
+  for (const auto& [text, line] : config::sql_statements(script)) reader.read(text, script.lines_before + line);
   if (reader.entries.empty()) return {{FileEntry::Role::kQuery, "(no statement)", "", "", 0}};
   return std::move(reader.entries);
 }

@@ -10,6 +10,6 @@ namespace wavetank::imports {
 /// An entry for each statement other than SET and RESET, named as in "INSERT(totals)". Each of its options that
 /// table_options() lacks follows it: "INSERT(totals).OPTIONS(orders).scan.startup.mode", "ALTER(totals).topic".
 /// The result is never empty, so a reader of results can tell that the statements were recorded.
-std::vector<FileEntry> entries_of_statements(const TextFile& script);
+std::vector<FileEntry> entries_of_statements(const config::TextFile& script);
 
 }  // namespace wavetank::imports

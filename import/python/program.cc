@@ -27,7 +27,7 @@ void erase_named(PythonValue& names, const std::string& name) {
 
 class PythonModule {
  public:
-  PythonModule(const TextFile& file, Properties& environment, PythonProgram& program, ModuleLoader load)
+  PythonModule(const config::TextFile& file, config::Properties& environment, PythonProgram& program, ModuleLoader load)
       : values_{file, environment, [this](const std::string& name) { return value_of(name); }},
         program_(program),
         load_(std::move(load)) {}
@@ -332,9 +332,9 @@ class PythonModule {
 
 class PythonLoader {
  public:
-  explicit PythonLoader(Properties& environment) : environment_(environment) {}
+  explicit PythonLoader(config::Properties& environment) : environment_(environment) {}
 
-  Result<void> add(const TextFile& file) {
+  Result<void> add(const config::TextFile& file) {
     return python_statements(file).map([&](std::vector<PythonStatement> statements) {
       modules_.push_back({&file, file.base.substr(0, file.base.rfind('.')), std::move(statements)});
     });
@@ -354,7 +354,7 @@ class PythonLoader {
 
  private:
   struct Module {
-    const TextFile* file;
+    const config::TextFile* file;
     std::string name;
     std::vector<PythonStatement> statements;
     PythonValue names = {};
@@ -378,16 +378,16 @@ class PythonLoader {
     for (Module* other : imports) other->imported = other->imported || !module.creates_application;
   }
 
-  Properties& environment_;
+  config::Properties& environment_;
   std::vector<Module> modules_;
   PythonProgram program_;
 };
 
 }  // namespace
 
-Result<PythonProgram> read_python_program(const std::vector<TextFile>& files, Properties& environment) {
+Result<PythonProgram> read_python_program(const std::vector<config::TextFile>& files, config::Properties& environment) {
   PythonLoader loader(environment);
-  for (const TextFile& file : files)
+  for (const config::TextFile& file : files)
     if (const Result<void> added = loader.add(file); !added) return tl::unexpected(added.error());
   PythonProgram program = loader.run();
   for (const auto& [name, names] : program.objects)

@@ -22,12 +22,12 @@ struct PythonProgram {
   PythonValue elsewhere;                  ///< local variables, and those of the module that creates the application
   std::vector<PythonValue> task_options;  ///< the arguments of each task's decorator
   bool creates_application = false;
-  std::optional<PythonValue> source;   ///< the argument of config_from_object(): members, a name, or unknown
-  std::optional<Property> name_space;  ///< its argument `namespace`
+  std::optional<PythonValue> source;           ///< the argument of config_from_object(): members, a name, or unknown
+  std::optional<config::Property> name_space;  ///< its argument `namespace`
 };
 
 /// Follows imports among `files`, and calls of their functions. What a function that is not called would change, or a
 /// condition decides, is unknown. The variables that are read are taken from `environment`.
-Result<PythonProgram> read_python_program(const std::vector<TextFile>& files, Properties& environment);
+Result<PythonProgram> read_python_program(const std::vector<config::TextFile>& files, config::Properties& environment);
 
 }  // namespace wavetank::imports

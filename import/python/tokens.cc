@@ -38,7 +38,7 @@ std::optional<PythonToken> take_python_token(std::string_view& rest) {
 
 }  // namespace
 
-Result<std::vector<PythonStatement>> python_statements(const TextFile& file) {
+Result<std::vector<PythonStatement>> python_statements(const config::TextFile& file) {
   std::vector<PythonStatement> statements(1);
   size_t depth = 0;
   int line = 1;

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "import/files/syntax.h"
+#include "io/config/syntax.h"
 
 namespace wavetank::imports {
 
@@ -24,6 +24,6 @@ struct PythonStatement {
 };
 
 /// Fails for a string or a bracket that is not closed, and above limits::kNesting.
-Result<std::vector<PythonStatement>> python_statements(const TextFile& file);
+Result<std::vector<PythonStatement>> python_statements(const config::TextFile& file);
 
 }  // namespace wavetank::imports

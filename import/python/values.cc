@@ -16,12 +16,12 @@ namespace {
 constexpr size_t kLongestExpression = 100;
 constexpr size_t kLongestPythonText = 200;
 
-const Property* known_scalar(const PythonValue& value) {
+const config::Property* known_scalar(const PythonValue& value) {
   const auto scalar = value.find("");
   return scalar != value.end() && scalar->second.unknown.empty() ? &scalar->second : nullptr;
 }
 
-std::optional<double> number_in(const Property* scalar) {
+std::optional<double> number_in(const config::Property* scalar) {
   if (scalar == nullptr || scalar->value.empty()) return {};
   char* end = nullptr;
   const double number = std::strtod(scalar->value.c_str(), &end);
@@ -105,7 +105,7 @@ PythonValue PythonEvaluator::atom(Tokens tokens) const {
 
 /// `type` is a built-in one, or "flag" for the parsing of a library.
 PythonValue PythonEvaluator::converted(Tokens at, const std::string& type, PythonValue value) const {
-  const Property* const given = known_scalar(value);
+  const config::Property* const given = known_scalar(value);
   if (given == nullptr || type == "str") return value;
   const std::string word = lower_case(given->value);
   const std::optional<double> number = number_in(given);
@@ -134,7 +134,7 @@ PythonValue PythonEvaluator::variable(Tokens at, const std::vector<Tokens>& argu
       for (auto& [suffix, member] : value) member.assumed = true;
     }
   }
-  if (const std::optional<Property> set = environment.take({arguments[0][0].text})) {
+  if (const std::optional<config::Property> set = environment.take({arguments[0][0].text})) {
     value = {{"", *set}};
     value[""].is_text = true;
   }
@@ -163,7 +163,7 @@ std::optional<PythonValue> PythonEvaluator::comparison(Tokens tokens) const {
   if (sign + 2 != tokens.size() || tokens.back().kind != PythonToken::Kind::kString) return {};
   const bool lower = sign > 3 && tokens[sign - 3].is(".lower");
   const PythonValue left = evaluate(tokens.first(lower ? sign - 3 : sign));
-  const Property* const text = known_scalar(left);
+  const config::Property* const text = known_scalar(left);
   if (text == nullptr || !text->is_text) return unknown(tokens);
   const bool equal = (lower ? lower_case(text->value) : text->value) == tokens.back().text;
   return scalar(tokens, equal ? "True" : "False", text->assumed);

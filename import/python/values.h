@@ -14,7 +14,7 @@ namespace wavetank::imports {
 
 using Tokens = std::span<const PythonToken>;
 /// A scalar under "", or the members of a dictionary, class or module under ".KEY".
-using PythonValue = std::map<std::string, Property>;
+using PythonValue = std::map<std::string, config::Property>;
 /// A member of every dictionary that was written as a whole, so that it can be empty and can replace another.
 inline constexpr const char* kWholeDictionary = ".{}";
 
@@ -29,8 +29,8 @@ PythonValue value_named(const PythonValue& names, const std::string& name);
 
 /// Every other value is unknown, never assumed.
 struct PythonEvaluator {
-  const TextFile& file;
-  Properties& environment;  ///< the variables that are read are taken from it
+  const config::TextFile& file;
+  config::Properties& environment;  ///< the variables that are read are taken from it
   std::function<PythonValue(const std::string& name)> lookup;
 
   PythonValue evaluate(Tokens tokens) const;

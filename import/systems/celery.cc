@@ -6,14 +6,15 @@
 
 #include "env/text.h"
 #include "import/importer.h"
-#include "import/remaining.h"
 #include "import/rounding.h"
 #include "import/systems/celery_settings.h"
+#include "io/config/remaining.h"
+#include "io/config/units.h"
 
 namespace wavetank::imports {
 namespace {
 
-constexpr RemainingRules kCeleryRules{
+constexpr config::RemainingRules kCeleryRules{
     .title = "Celery",
     .families = "*result_* *serializer *accept_content *timezone beat_* *ssl* *_routes* *queues*",
     .harmless =
@@ -30,7 +31,7 @@ constexpr const char* kDeployGrace = "faults.*.rolling_deploy.grace";
 constexpr double kTasksOfARun = 3000;
 
 /// An option of `celery worker` wins over its variable, and that over the configuration. A 0 counts as not given.
-void read_worker_options(const Pods& pods, Properties& settings, Choices& choices) {
+void read_worker_options(const config::Pods& pods, config::Properties& settings, Choices& choices) {
   struct WorkerOption {
     std::string_view flag;
     std::string_view letter;
@@ -45,14 +46,15 @@ void read_worker_options(const Pods& pods, Properties& settings, Choices& choice
       {"--autoscale", "", "CELERY_WORKER_AUTOSCALE", "worker_autoscaler"},
       {"--time-limit", "", "CELERY_WORKER_TIME_LIMIT", "task_time_limit"},
       {"--soft-time-limit", "", "CELERY_WORKER_SOFT_TIME_LIMIT", "task_soft_time_limit"}};
-  const auto command =
-      std::ranges::find_if(pods.commands, [](const Command& each) { return std::ranges::count(each, "worker") != 0; });
-  const Command words = command != pods.commands.end() ? *command : Command();
+  const auto command = std::ranges::find_if(
+      pods.commands, [](const config::Command& each) { return std::ranges::count(each, "worker") != 0; });
+  const config::Command words = command != pods.commands.end() ? *command : config::Command();
   if (!pods.kind.empty() && words.empty())
     choices.not_simulated("options of `celery worker` in the image or in a script");
-  const size_t first = position_of_program(words, "celery") < words.size() ? position_of_program(words, "celery") : 0;
+  const size_t first =
+      config::position_of_program(words, "celery") < words.size() ? config::position_of_program(words, "celery") : 0;
   for (const WorkerOption& option : kOptions) {
-    std::optional<Property> given = pods.environment.find({option.variable});
+    std::optional<config::Property> given = pods.environment.find({option.variable});
     for (size_t i = first; i < words.size(); ++i) {
       const std::string& word = words[i];
       std::string value;
@@ -63,19 +65,19 @@ void read_worker_options(const Pods& pods, Properties& settings, Choices& choice
       else if (!option.letter.empty() && word.starts_with(option.letter))
         value = word.substr(2);
       if (!value.empty())
-        given = resolved({std::string(option.flag.substr(2)), value, pods.place}, pods.environment, {});
+        given = config::resolved({std::string(option.flag.substr(2)), value, pods.place}, pods.environment, {});
     }
     if (given && !given->value.empty() && given->value != "0") settings.set(option.name, *given);
   }
   for (size_t i = first + 1; i < words.size(); ++i)
     if (words[i] == "--disable-prefetch" || (words[i].starts_with("${") && !words[i - 1].starts_with('-')))
       choices.unresolved("worker.options", pods.place + ": the command has options that are unknown or not simulated");
-  if (const std::optional<Property> signal = pods.environment.find({"REMAP_SIGTERM"})) settings.add(*signal);
+  if (const std::optional<config::Property> signal = pods.environment.find({"REMAP_SIGTERM"})) settings.add(*signal);
 }
 
 /// Turns Python's values into those of the key table.
-Properties plain_celery_settings(const Properties& python) {
-  Properties settings;
+config::Properties plain_celery_settings(const config::Properties& python) {
+  config::Properties settings;
   for (auto [name, property] : python.all()) {
     const keys::RealKey* const row = keys::find_real("celery", name);
     if (row != nullptr && mentions(row->words, "True=") && property.is_text &&
@@ -101,31 +103,32 @@ Duration longest_task(const Choices& choices) {
 
 void choose_celery_settings(RealInputs& inputs, Choices& choices) {
   read_worker_options(inputs.pods, inputs.settings, choices);
-  Properties settings = plain_celery_settings(inputs.settings);
+  config::Properties settings = plain_celery_settings(inputs.settings);
   if (!settings.find({"broker_url"}))
     choices.ask("celery.broker.transport", "redis", "no broker_url is set: rabbitmq, redis or sqs");
   for (const char* name : {"task_time_limit", "task_soft_time_limit"})
-    if (const std::optional<Property> limit = settings.find({name});
-        limit && limit->unknown.empty() && keys::parse_real_duration(limit->value, 1_s) > longest_task(choices)) {
+    if (const std::optional<config::Property> limit = settings.find({name});
+        limit && limit->unknown.empty() && config::parse_real_duration(limit->value, 1_s) > longest_task(choices)) {
       settings.take({name});
       choices.without_effect(name, limit->place + ": the tasks of celery.task.duration are shorter", false);
     }
   import_table("celery", settings, choices);
   for (const keys::RealKey& row : kTaskRetryOptions)
-    if (const std::optional<Property> option = settings.take({std::string(row.real)}))
+    if (const std::optional<config::Property> option = settings.take({std::string(row.real)}))
       import_property(row, *option, choices);
   if (choices.value_of("celery.heartbeat", 0_s) > 1_min)
-    choices.choose("celery.heartbeat", "1min", Basis::kDerived, "RabbitMQ's default is shorter than broker_heartbeat");
+    choices.choose("celery.heartbeat", "1min", config::Basis::kDerived,
+                   "RabbitMQ's default is shorter than broker_heartbeat");
   choose_replicas(inputs.pods, choices);
   for (const char* key : {kDeployGrace, "faults.*.stop.grace"})
-    if (const std::optional<Property> period = inputs.pods.fields.find({"grace"}))
+    if (const std::optional<config::Property> period = inputs.pods.fields.find({"grace"}))
       import_property({key, period->key, keys::Form::kSeconds}, *period, choices);
     else if (!inputs.pods.kind.empty())
-      choices.choose(key, "30s", Basis::kDerived, "the default of terminationGracePeriodSeconds");
+      choices.choose(key, "30s", config::Basis::kDerived, "the default of terminationGracePeriodSeconds");
   if (!inputs.pods.kind.empty())
-    choices.choose("cluster.workers.supervised", inputs.pods.supervised ? "true" : "false", Basis::kDerived,
+    choices.choose("cluster.workers.supervised", inputs.pods.supervised ? "true" : "false", config::Basis::kDerived,
                    inputs.pods.kind == "Compose" ? "the service's restart policy" : "Kubernetes restarts a container");
-  account_for_remaining(kCeleryRules, settings, choices);
+  config::account_for_remaining(kCeleryRules, settings, choices);
 }
 
 Result<void> draft_celery_job(RealInputs& inputs, Choices& choices, JobDraft& job) {
@@ -148,7 +151,7 @@ Result<void> draft_celery_job(RealInputs& inputs, Choices& choices, JobDraft& jo
   const double tasks =
       static_cast<double>(choices.value_of("workload.rate", Rate{}).per_hour) / 3600 * in_seconds(every);
   const int64_t restarts = std::lround(std::clamp(kTasksOfARun / std::max(tasks, 1.0), 2.0, 16.0));
-  choices.choose("workload.duration", format_option(every * restarts + every / 2), Basis::kDerived,
+  choices.choose("workload.duration", format_option(every * restarts + every / 2), config::Basis::kDerived,
                  fmt::format("for {} restarts", restarts));
   job.set("summary", "Workers are restarted one at a time, as by a deploy or a node drain.");
   job.set("faults",

@@ -35,7 +35,7 @@ std::string celery_target(const std::string& name, const CeleryNaming& naming, c
 }  // namespace
 
 std::vector<scenarios::LinkedLine> celery_lines(const CeleryNaming& naming, const PythonProgram& program,
-                                                const Properties& settings) {
+                                                const config::Properties& settings) {
   std::vector<scenarios::LinkedLine> lines;
   for (const keys::RealKey& row : keys::table_of("celery")->keys) {
     if (row.line.starts_with('#') || row.line.starts_with('@')) continue;

@@ -19,6 +19,6 @@ struct CeleryNaming {
 
 /// A member of a dictionary that `settings` already has is assigned alone, so that the other members stay.
 std::vector<scenarios::LinkedLine> celery_lines(const CeleryNaming& naming, const PythonProgram& program,
-                                                const Properties& settings);
+                                                const config::Properties& settings);
 
 }  // namespace wavetank::imports

@@ -9,8 +9,8 @@
 #include "env/escape.h"
 #include "env/text.h"
 #include "import/python/program.h"
-#include "import/remaining.h"
 #include "import/systems/celery_lines.h"
+#include "io/config/remaining.h"
 
 namespace wavetank::imports {
 namespace {
@@ -65,9 +65,9 @@ bool has_celery_names(const PythonValue& names) {
 }
 
 /// What Celery reads from a configuration object. A name in the namespace wins over a plain one.
-Properties settings_in(const PythonValue& object, const std::string& name_space) {
-  Properties plain;
-  Properties prefixed;
+config::Properties settings_in(const PythonValue& object, const std::string& name_space) {
+  config::Properties plain;
+  config::Properties prefixed;
   for (auto [key, property] : object) {
     // Flask's manual keeps the settings in a dictionary named CELERY.
     const std::string name = key.starts_with("CELERY.") ? key.substr(7) : key;
@@ -93,24 +93,24 @@ Properties settings_in(const PythonValue& object, const std::string& name_space)
 }
 
 /// Without the code that creates the application, the names show whether it has a namespace.
-Properties settings_in_any_namespace(const PythonValue& object) {
-  Properties with = settings_in(object, "CELERY");
-  Properties without = settings_in(object, "");
+config::Properties settings_in_any_namespace(const PythonValue& object) {
+  config::Properties with = settings_in(object, "CELERY");
+  config::Properties without = settings_in(object, "");
   const auto is_old = [](const auto& each) { return each.second.unknown.starts_with("is an old name"); };
-  const auto names_broker = [&](const Properties& settings) {
+  const auto names_broker = [&](const config::Properties& settings) {
     const auto url = settings.all().find("broker_url");
     return url != settings.all().end() && !is_old(*url);
   };
   if (names_broker(with) != names_broker(without)) return names_broker(with) ? with : without;
   const auto is_plain = [](const auto& each) { return is_current_name(each.second.key); };
   if (std::ranges::none_of(with.all(), is_old) && std::ranges::none_of(without.all(), is_plain)) return with;
-  return common_properties(
+  return config::common_properties(
       {with, without}, "applies or not, depending on the namespace; add the file that calls config_from_object", true);
 }
 
 /// Celery 5.7 prefers a change to a setting in the namespace, and 5.6 that setting.
-void apply_changes(const PythonProgram& program, Properties& settings) {
-  Properties changed;
+void apply_changes(const PythonProgram& program, config::Properties& settings) {
+  config::Properties changed;
   for (auto [key, change] : program.changes) {
     const std::string top = key.substr(0, key.find('.'));
     std::string name = is_current_name(top) ? top : name_for_old(top);
@@ -119,10 +119,10 @@ void apply_changes(const PythonProgram& program, Properties& settings) {
     if (name != top) change.unknown = "is not a current name, so whether it applies depends on Celery's version";
     changed.set(name + key.substr(top.size()), change);
   }
-  const Properties before = settings;
+  const config::Properties before = settings;
   for (const auto& [name, earlier] : before.all()) {
     const std::string top = name.substr(0, name.find('.'));
-    const std::optional<Property> change = changed.find({name, top, top + kWholeDictionary});
+    const std::optional<config::Property> change = changed.find({name, top, top + kWholeDictionary});
     if (!change) continue;
     settings.erase(name);
     if (const size_t at = lower_case(earlier.key).find(top);
@@ -134,14 +134,14 @@ void apply_changes(const PythonProgram& program, Properties& settings) {
 }
 
 /// `celery inspect conf` prints one object for each worker; with --json, they are the members of one object.
-Result<PythonValue> inspected_settings(const TextFile& file) {
-  std::vector<Properties> workers;
-  const auto add_worker = [&](const scenarios::Node& settings, const TextFile& place) {
+Result<PythonValue> inspected_settings(const config::TextFile& file) {
+  std::vector<config::Properties> workers;
+  const auto add_worker = [&](const scenarios::Node& settings, const config::TextFile& place) {
     workers.emplace_back();
-    for (const Property& property : flattened(settings, place)) workers.back().add(property);
+    for (const config::Property& property : config::flattened(settings, place)) workers.back().add(property);
   };
-  for (const TextFile& object : json_objects_in(file, "")) {
-    const Result<scenarios::Node> root = parse_yaml(object);
+  for (const config::TextFile& object : config::json_objects_in(file, "")) {
+    const Result<scenarios::Node> root = config::parse_yaml(object);
     if (!root) return tl::unexpected(root.error());
     if (root->entries.empty() || !mentions(root->entries.front().key, "@"))
       add_worker(*root, object);
@@ -151,15 +151,16 @@ Result<PythonValue> inspected_settings(const TextFile& file) {
   if (std::ranges::count(file.text, '{') != std::ranges::count(file.text, '}') &&
       !stripped(file.text).ends_with("online."))
     return file.error(0, "the output is incomplete");
-  return common_properties(workers, "differs between the workers", true).all();
+  return config::common_properties(workers, "differs between the workers", true).all();
 }
 
-bool is_inspection(const TextFile& file) {
+bool is_inspection(const config::TextFile& file) {
   return stripped(file.text).starts_with('{') || mentions("\n" + file.text, "\n->");
 }
 
 /// The name of the module or class that the application, the pods or the user select; "" if nothing does.
-std::string selected_object(const PythonProgram& program, const RealInputs& inputs, const Properties& environment) {
+std::string selected_object(const PythonProgram& program, const RealInputs& inputs,
+                            const config::Properties& environment) {
   std::string name = program.source && program.source->contains("") ? program.source->at("").value : "";
   if (name.empty() || name.starts_with("django.conf")) name = environment.value("DJANGO_SETTINGS_MODULE");
   if (name.empty()) name = environment.value("CELERY_CONFIG_MODULE");
@@ -167,7 +168,7 @@ std::string selected_object(const PythonProgram& program, const RealInputs& inpu
   return name.substr(name.find_last_of(".:") + 1);
 }
 
-Result<PythonValue> configuration_object(const PythonProgram& program, const Properties& environment,
+Result<PythonValue> configuration_object(const PythonProgram& program, const config::Properties& environment,
                                          RealInputs& inputs) {
   const std::string selected = selected_object(program, inputs, environment);
   if (inputs.selection.profile.empty() && program.source && !program.source->contains("")) {
@@ -177,18 +178,19 @@ Result<PythonValue> configuration_object(const PythonProgram& program, const Pro
   }
   if (program.objects.contains(selected)) return program.objects.at(selected);
   std::vector<std::string> names;
-  std::vector<Properties> offered;
+  std::vector<config::Properties> offered;
   for (const auto& [name, object] : program.objects)
     if (!program.bases.contains(name) && !settings_in_any_namespace(object).all().empty()) {
       names.push_back(name);
       offered.push_back(settings_in_any_namespace(object));
     }
-  const Properties common = common_properties(offered, "differs", true);
+  const config::Properties common = config::common_properties(offered, "differs", true);
   if (!inputs.selection.profile.empty() ||
       std::ranges::any_of(common.all(), [](const auto& each) { return each.second.unknown == "differs"; }))
     return make_error(ErrorCode::kNotFound, "the files have several sets of settings; select one with --profile: " +
                                                 escape::excerpt(fmt::to_string(fmt::join(names, ", ")), 200));
-  if (const std::optional<Property> variable = environment.find({"DJANGO_SETTINGS_MODULE", "CELERY_CONFIG_MODULE"});
+  if (const std::optional<config::Property> variable =
+          environment.find({"DJANGO_SETTINGS_MODULE", "CELERY_CONFIG_MODULE"});
       variable && !variable->unknown.empty())
     inputs.findings.unresolved(
         "config_from_object",
@@ -200,17 +202,17 @@ Result<PythonValue> configuration_object(const PythonProgram& program, const Pro
 }
 
 /// A setting that Celery does not get from the files in any way that the import can follow.
-void ask_for_strays(const PythonValue& names, const char* reason, Properties& settings) {
+void ask_for_strays(const PythonValue& names, const char* reason, config::Properties& settings) {
   for (const auto& [key, property] : names)
     if (const std::string name = intended_name(key); !name.empty() && is_celery_name(key) && !settings.find({name}))
-      settings.set(name, {printable_name(property.key), "", property.place, reason});
+      settings.set(name, {config::printable_name(property.key), "", property.place, reason});
 }
 
 /// The model has one task, so the tasks that retry must agree. `retry_kwargs` wins over a task's own options.
-Properties common_retry_options(const std::vector<PythonValue>& tasks) {
-  std::vector<Properties> retrying;
+config::Properties common_retry_options(const std::vector<PythonValue>& tasks) {
+  std::vector<config::Properties> retrying;
   for (const PythonValue& task : tasks) {
-    Properties options;
+    config::Properties options;
     const auto copy = [&](const std::string& argument, const std::string& name) {
       if (const auto found = task.find("." + argument); found != task.end())
         options.set(name,
@@ -222,11 +224,11 @@ Properties common_retry_options(const std::vector<PythonValue>& tasks) {
     copy("retry_kwargs.countdown", "default_retry_delay");
     if (!options.all().empty() || task.contains(".autoretry_for")) retrying.push_back(std::move(options));
   }
-  return common_properties(retrying, "differs between the tasks", true);
+  return config::common_properties(retrying, "differs between the tasks", true);
 }
 
 void account_for_other_names(const PythonProgram& program, const PythonValue& object, RealInputs& inputs) {
-  Properties& settings = inputs.settings;
+  config::Properties& settings = inputs.settings;
   ask_for_strays(program.elsewhere, "is a variable that may not reach Celery", settings);
   for (const PythonValue& task : program.task_options)
     for (const auto& [suffix, option] : task)
@@ -241,7 +243,7 @@ void account_for_other_names(const PythonProgram& program, const PythonValue& ob
             property.place + ": settings come from elsewhere; add that file, or import `celery inspect conf`");
       else if (const std::string name = intended_name(key);
                !name.empty() && is_celery_name(key) && !settings.find({name}))
-        inputs.findings.without_effect(printable_name(key),
+        inputs.findings.without_effect(config::printable_name(key),
                                        fmt::format("{}: Celery does not read this name for {}", property.place, name));
   // Celery's default depends on the machine, so a value in a class that is not used is a reason to ask.
   for (const std::string& name : program.classes)
@@ -267,12 +269,13 @@ CeleryNaming naming_of(const PythonProgram& program, const PythonValue& object, 
                        has_name([](const std::string& name) { return !name_for_old(name).empty(); })};
 }
 
-Result<void> read_python_settings(const std::vector<TextFile>& files, Properties& environment, RealInputs& inputs) {
+Result<void> read_python_settings(const std::vector<config::TextFile>& files, config::Properties& environment,
+                                  RealInputs& inputs) {
   const Result<PythonProgram> program = read_python_program(files, environment);
   if (!program) return tl::unexpected(program.error());
   const Result<PythonValue> object = configuration_object(*program, environment, inputs);
   if (!object) return tl::unexpected(object.error());
-  const std::optional<Property>& name_space = program->name_space;
+  const std::optional<config::Property>& name_space = program->name_space;
   const bool known = name_space ? name_space->unknown.empty() : program->source.has_value();
   inputs.settings =
       known ? settings_in(*object, name_space ? name_space->value : "") : settings_in_any_namespace(*object);
@@ -286,9 +289,9 @@ Result<void> read_python_settings(const std::vector<TextFile>& files, Properties
 
 }  // namespace
 
-Result<bool> recognises_celery_settings(const TextFile& file) {
+Result<bool> recognises_celery_settings(const config::TextFile& file) {
   if (is_inspection(file)) return inspected_settings(file).map(has_celery_names);
-  Properties environment;
+  config::Properties environment;
   return read_python_program({file}, environment).map([&](const PythonProgram& program) {
     // A module may only import another, or hold its constants.
     return file.base.ends_with(".py") || program.creates_application || has_celery_names(program.changes) ||
@@ -296,7 +299,7 @@ Result<bool> recognises_celery_settings(const TextFile& file) {
   });
 }
 
-Result<void> resolve_celery_settings(const std::vector<TextFile>& files, RealInputs& inputs) {
+Result<void> resolve_celery_settings(const std::vector<config::TextFile>& files, RealInputs& inputs) {
   if (const auto printed = std::ranges::find_if(files, is_inspection); printed != files.end()) {
     if (files.size() > 1)
       inputs.findings.remark("The other configuration files are not used: " + printed->name + " has their values.");
@@ -305,7 +308,7 @@ Result<void> resolve_celery_settings(const std::vector<TextFile>& files, RealInp
   }
   if (inputs.pods.kind == "Compose")
     inputs.lines.push_back({"terminationGracePeriodSeconds", "# Compose: stop_grace_period: ", "s"});
-  Properties environment = inputs.pods.environment;
+  config::Properties environment = inputs.pods.environment;
   if (Result<void> read = read_python_settings(files, environment, inputs); !read) return read;
   PythonValue unread = environment.remaining();
   std::erase_if(unread, [&](const auto& each) { return inputs.pods.expanded.contains(letters_of(each.first)); });

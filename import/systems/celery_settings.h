@@ -15,10 +15,10 @@ inline constexpr keys::RealKey kTaskRetryOptions[] = {
     {"celery.task.retry_backoff_max", "retry_backoff_max", keys::Form::kSeconds},
     {"celery.task.retry_jitter", "retry_jitter", keys::Form::kBoolean}};
 
-Result<bool> recognises_celery_settings(const TextFile& file);
+Result<bool> recognises_celery_settings(const config::TextFile& file);
 
 /// Sets `inputs.settings` under Celery's current names. A value on which Celery's versions or the possible namespaces
 /// disagree is unknown. Fails if several modules or classes differ, and nothing selects one.
-Result<void> resolve_celery_settings(const std::vector<TextFile>& files, RealInputs& inputs);
+Result<void> resolve_celery_settings(const std::vector<config::TextFile>& files, RealInputs& inputs);
 
 }  // namespace wavetank::imports

@@ -10,126 +10,58 @@
 #include "env/text.h"
 #include "import/flink/choice.h"
 #include "import/flink/secrets.h"
-#include "import/remaining.h"
 #include "import/systems/flink_lines.h"
 #include "import/systems/sql_plan.h"
-#include "import/systems/sql_script.h"
+#include "io/config/remaining.h"
+#include "io/config/sql_script.h"
 
 namespace wavetank::imports {
 namespace {
 
-/// flink-conf.yaml is not YAML: each line is cut at `#` and split at the first ": ", and one without a value is
-/// skipped. Nothing if `file` is not like that, unless its name shows that it `is_flat`.
-std::vector<Property> parse_flat_options(const TextFile& file, bool is_flat) {
-  std::vector<Property> all;
-  int number = 0;
-  size_t parent = std::string::npos;  // the indentation of a previous line without a value
-  for (const std::string& whole : lines_of(file.text)) {
-    ++number;
-    const std::string line = stripped(whole.substr(0, whole.find('#')));
-    if (line.empty()) continue;
-    const size_t indentation = whole.find_first_not_of(" \t");
-    const size_t colon = line.find(": ");
-    if (!is_flat && (indentation > parent || (colon == std::string::npos && !line.ends_with(':')))) return {};
-    parent = colon == std::string::npos ? indentation : std::string::npos;
-    if (colon != std::string::npos)
-      all.push_back({stripped(line.substr(0, colon)), stripped(line.substr(colon + 2)), file.place(number)});
-  }
-  return all;
-}
-
-Result<std::vector<Property>> parse_flink_options(const TextFile& file) {
-  std::vector<Property> all;
-  for (const TextFile& document : split_documents(file, "---")) {
-    const Result<scenarios::Node> root = parse_yaml(document);
-    const std::vector<Property> options =
-        root ? flattened(*root, document) : parse_flat_options(document, file.base.ends_with("flink-conf.yaml"));
-    if (!root && options.empty()) return tl::unexpected(root.error());
-    all.insert(all.end(), options.begin(), options.end());
-  }
-  return all;
-}
-
-Result<bool> recognises_flink_options(const TextFile& file) {
-  return parse_flink_options(file).map([](const std::vector<Property>& all) {
-    // Helm values can have sections named `jobmanager` and `taskmanager` too.
-    const auto is_helm_value = [](const Property& option) {
-      return mentions_any(option.key, {"flinkConfiguration", "flinkVersion", "replicaCount", "image.pullPolicy"}) ||
-             is_among(option.key, "image.repository image.tag jobmanager.replicas taskmanager.replicas");
-    };
-    return std::ranges::none_of(all, is_helm_value) && std::ranges::any_of(all, [](const Property& option) {
-             return Configuration::reads_value_of(option.key) ||
-                    is_among(option.key.substr(0, option.key.find('.')),
-                             "jobmanager taskmanager execution state pipeline table classloader metrics python rest") ||
-                    option.key.starts_with("env.java.");
-           });
-  });
-}
-
-/// The variable FLINK_PROPERTIES wins over files, and `-D` in a command over both.
-Result<void> resolve_flink_options(const std::vector<TextFile>& files, RealInputs& inputs) {
-  std::vector<Property> all;
-  for (const bool variable : {false, true})
-    for (const TextFile& file : files)
-      if ((file.base == "FLINK_PROPERTIES") == variable)
-        std::ranges::move(flink_options_in(file), std::back_inserter(all));
-  // The files of a TaskManager and of its JobManager are read together, and may disagree.
-  Properties first;
-  for (Property& option : all)
-    if (!first.find({option.key}))
-      first.add(option);
-    else if (option.key.starts_with("taskmanager.") && inputs.pods.runs("jobmanager") &&
-             first.value(option.key) != option.value)
-      option.unknown = "differs between the JobManager and the TaskManagers";
-  for (const Command& command : inputs.pods.commands)
-    for (size_t i = 0; i < command.size(); ++i) {
-      const std::string word = command[i] == "-D" && i + 1 < command.size() ? "-D" + command[i + 1] : command[i];
-      if (const size_t equals = word.find('='); word.starts_with("-D") && equals != std::string::npos)
-        all.push_back({word.substr(2, equals - 2), word.substr(equals + 1), inputs.pods.place});
-    }
-  resolve_in_order(all, inputs);
+Result<void> resolve_flink_options(const std::vector<config::TextFile>& files, RealInputs& inputs) {
+  inputs.settings = config::resolved_flink_options(files, inputs.pods);
   inputs.lines = flink_option_lines(inputs);
   return {};
 }
 
 void choose_task_managers(const RealInputs& inputs, FlinkChoices& choices) {
-  const Pods& pods = inputs.pods;
+  const config::Pods& pods = inputs.pods;
   const std::string parallelism = "job.sources.*.parallelism";
   if (!choices.import_option("taskmanager.numberOfTaskSlots")) choices.choose_default("cluster.workers.slots", "1");
   choices.import_option("parallelism.default");
-  if (const std::optional<Property> given = pods.fields.find({"parallelism"}); given && given->value != "0")
+  if (const std::optional<config::Property> given = pods.fields.find({"parallelism"}); given && given->value != "0")
     import_property(*keys::find_real("flink", "parallelism.default"), *given, choices);
   choose_replicas(pods, choices);
   choose_cpu(choices.options().take("kubernetes.taskmanager.cpu.amount"), choices);
   choose_cpu(pods.fields.find({"cpu"}), choices);
   const uint64_t slots = std::max(1u, choices.value_of("cluster.workers.slots", 1u));
   // The operator lets the replicas override the job's parallelism.
-  if (const std::optional<Property> replicas = pods.fields.find({"replicas"});
+  if (const std::optional<config::Property> replicas = pods.fields.find({"replicas"});
       replicas && pods.kind == "FlinkDeployment")
-    choices.choose(parallelism, std::to_string(slots * choices.value_of("cluster.workers.count", 1u)), Basis::kDerived,
-                   replicas->from() + " × slots");
+    choices.choose(parallelism, std::to_string(slots * choices.value_of("cluster.workers.count", 1u)),
+                   config::Basis::kDerived, replicas->from() + " × slots");
   // A script's SET comes later than all of these.
-  const Properties script = inputs.sql ? session_options(*inputs.sql) : Properties();
-  if (const std::optional<Property> set = script.find({"parallelism.default"}))
+  const config::Properties script = inputs.sql ? config::session_options(*inputs.sql) : config::Properties();
+  if (const std::optional<config::Property> set = script.find({"parallelism.default"}))
     import_property(*keys::find_real("flink", "parallelism.default"), *set, choices);
   choices.guess(parallelism, std::to_string(slots * choices.value_of("cluster.workers.count", 1u)),
                 "one task for each slot");
   if (!choices.has("cluster.workers.count") || (choices.given(parallelism) && pods.kind == "FlinkDeployment"))
     choices.choose("cluster.workers.count", std::to_string((choices.value_of(parallelism, 1u) + slots - 1) / slots),
-                   Basis::kDerived, "parallelism / slots");
+                   config::Basis::kDerived, "parallelism / slots");
 }
 
 /// Flink keeps redundant TaskManagers only where it starts TaskManagers itself.
 void add_redundant_task_managers(const FlinkJob& job, FlinkChoices& choices) {
   const std::string key = "cluster.workers.count";
-  const std::optional<Property> set = choices.options().take("slotmanager.redundant-taskmanager-num");
+  const std::optional<config::Property> set = choices.options().take("slotmanager.redundant-taskmanager-num");
   if (!set || choices.given(key)) return;
   if (active_resource_manager(job, choices).empty())
     return choices.without_effect(set->key, set->place + ": it needs native Kubernetes or YARN", false);
   uint32_t redundant = 0;
   if (!parse_option(set->value, redundant)) return choices.ask(key, "VALUE", set->from() + ": expected a whole number");
   if (redundant != 0)
-    choices.choose(key, std::to_string(uint64_t{choices.value_of(key, 1u)} + redundant), Basis::kDerived,
+    choices.choose(key, std::to_string(uint64_t{choices.value_of(key, 1u)} + redundant), config::Basis::kDerived,
                    set->from() + ", besides the TaskManagers that the job needs");
 }
 
@@ -137,7 +69,7 @@ void add_redundant_task_managers(const FlinkJob& job, FlinkChoices& choices) {
 void rule_out_flink_differences(const RealInputs& inputs, Choices& choices) {
   std::vector<std::string_view> names;
   std::vector<std::string_view> reasons;
-  if (const std::optional<Property> id = inputs.settings.find({"taskmanager.resource-id"});
+  if (const std::optional<config::Property> id = inputs.settings.find({"taskmanager.resource-id"});
       id && (id->unknown.empty() || inputs.pods.kind == "StatefulSet")) {
     names.emplace_back("flink-worker-replacement");
     reasons.emplace_back("taskmanager.resource-id is fixed");
@@ -148,20 +80,21 @@ void rule_out_flink_differences(const RealInputs& inputs, Choices& choices) {
     reasons.emplace_back("a TaskManager that exits is restarted");
   }
   if (!names.empty())
-    choices.choose("ruled_out", fmt::format("[{}]", fmt::join(names, ", ")), Basis::kDerived,
+    choices.choose("ruled_out", fmt::format("[{}]", fmt::join(names, ", ")), config::Basis::kDerived,
                    fmt::to_string(fmt::join(reasons, "; ")));
 }
 
-std::optional<Property> checkpoint_folder(const Properties& options) {
+std::optional<config::Property> checkpoint_folder(const config::Properties& options) {
   return options.find({"execution.checkpointing.dir", "state.checkpoints.dir", "state.backend.fs.checkpointdir"});
 }
 
 void check_checkpoint_volume(const RealInputs& inputs, Choices& choices) {
-  const std::optional<Property> folder = checkpoint_folder(inputs.settings);
+  const std::optional<config::Property> folder = checkpoint_folder(inputs.settings);
   if (!folder || !folder->value.starts_with("file:")) return;
   const size_t path = std::min(folder->value.find_first_not_of('/', std::strlen("file:")), folder->value.size());
-  if (mount_at(inputs.pods.mounts, "/" + folder->value.substr(path)).kind != FolderKind::kEphemeral) return;
-  choices.choose("flink_checkpoints_in_pod", "true", Basis::kDerived, folder->from() + " is on an emptyDir");
+  if (config::mount_at(inputs.pods.mounts, "/" + folder->value.substr(path)).kind != config::FolderKind::kEphemeral)
+    return;
+  choices.choose("flink_checkpoints_in_pod", "true", config::Basis::kDerived, folder->from() + " is on an emptyDir");
   choices.remark(
       "Warning: the checkpoint folder is on an emptyDir, which no other pod can read and which is lost with its pod. "
       "Keep checkpoints in an object store or on a shared volume.");
@@ -171,9 +104,10 @@ void check_checkpoint_volume(const RealInputs& inputs, Choices& choices) {
 void check_checkpoint_storage(const RealInputs& inputs, Choices& choices) {
   constexpr uint64_t kLargestStateInMemory = 5 << 20;
   if (choices.value_of("job.state", ByteSize{UINT64_MAX}).bytes <= kLargestStateInMemory) return;
-  Properties options = inputs.settings;
-  if (inputs.sql) options.add_all(session_options(*inputs.sql));
-  const std::optional<Property> storage = options.find({"execution.checkpointing.storage", "state.checkpoint-storage"});
+  config::Properties options = inputs.settings;
+  if (inputs.sql) options.add_all(config::session_options(*inputs.sql));
+  const std::optional<config::Property> storage =
+      options.find({"execution.checkpointing.storage", "state.checkpoint-storage"});
   if (storage && lower_case(storage->value) == "jobmanager") {
     choices.unresolved(storage->key,
                        storage->place + ": in the JobManager's memory, a checkpoint fails above 5 MB a task");
@@ -183,6 +117,30 @@ void check_checkpoint_storage(const RealInputs& inputs, Choices& choices) {
         "Warning: the files do not set execution.checkpointing.dir. The scenario assumes that the job's code or the "
         "platform sets a checkpoint folder. Otherwise Flink keeps checkpoints in the JobManager's memory, where they "
         "fail above 5 MB a task.");
+  }
+}
+
+/// Chooses the mode and the transaction timeout of those tables that are Kafka topics.
+void choose_sink_guarantees(const config::TextFile& script, Choices& choices) {
+  std::map<std::string, config::Properties> tables = config::altered_table_options(script);
+  for (const std::string& table : config::written_tables(script)) {
+    const config::Properties& options = tables[table];
+    const std::optional<config::Property> connector = options.find({"connector"});
+    if (!connector || !connector->value.ends_with("kafka")) continue;
+    const std::string key = "job.sinks." + JobDraft::vertex_name(table) + ".mode";
+    const std::optional<config::Property> guarantee = options.find({"sink.delivery-guarantee", "sink.semantic"});
+    if (!guarantee) {
+      choices.choose(key, "plain", config::Basis::kDerived,
+                     connector->place + ": the default of sink.delivery-guarantee");
+    } else {
+      import_property(
+          {key, "sink.delivery-guarantee", keys::Form::kWord, "exactly-once=transactional at-least-once=plain none>"},
+          *guarantee, choices);
+      if (lower_case(guarantee->value) == "none")
+        choices.guess(key, "plain", "the nearest to a sink without a guarantee");
+    }
+    if (const std::optional<config::Property> timeout = options.find({"properties.transaction.timeout.ms"}))
+      import_property(*keys::find_real("flink", "transaction.timeout.ms"), *timeout, choices);
   }
 }
 
@@ -227,7 +185,7 @@ Result<void> draft_flink_job(RealInputs& inputs, Choices& choices, JobDraft& job
   }
   guess_object_store(choices);
   job.complete(choices.value_of("job.sources.*.parallelism", 1u));
-  for (const std::string& sink : inputs.sql ? written_tables(*inputs.sql) : std::vector<std::string>())
+  for (const std::string& sink : inputs.sql ? config::written_tables(*inputs.sql) : std::vector<std::string>())
     if (const std::string name = JobDraft::vertex_name(sink); std::ranges::count(job.sinks(), name) == 0)
       choices.drop("job.sinks." + name + ".mode");
   for (const std::string& sink : job.sinks())
@@ -243,25 +201,21 @@ Result<void> draft_flink_job(RealInputs& inputs, Choices& choices, JobDraft& job
 
 }  // namespace
 
-std::vector<Property> flink_options_in(const TextFile& file) {
-  return parse_flink_options(file).value_or(std::vector<Property>());
-}
-
 void add_flink_files(const RealInputs& inputs, FlinkJob& job, Choices& choices) {
-  const Pods& pods = inputs.pods;
-  if (const std::optional<Property> version = pods.fields.find({"version"});
+  const config::Pods& pods = inputs.pods;
+  if (const std::optional<config::Property> version = pods.fields.find({"version"});
       version && job.version.empty() && version->value.find_first_not_of("v0123456789_") == std::string::npos) {
     job.version = replaced(replaced(version->value, "v", ""), "_", ".");
     job.version_from = version->from();
   }
-  Properties options = inputs.settings;
-  if (inputs.sql) options.add_all(session_options(*inputs.sql));
-  if (pods.kind == "FlinkDeployment" && pods.fields.find({"mode"}).value_or(Property()).value != "standalone")
+  config::Properties options = inputs.settings;
+  if (inputs.sql) options.add_all(config::session_options(*inputs.sql));
+  if (pods.kind == "FlinkDeployment" && pods.fields.find({"mode"}).value_or(config::Property()).value != "standalone")
     options.add({"execution.target", "kubernetes-application", pods.place});
   const Configuration running = job.configuration;
   for (auto [name, option] : options.remaining()) {
     const bool read = Configuration::reads_value_of(option.key);
-    if (const std::optional<Property> live = read ? running.find(option.key) : std::nullopt) {
+    if (const std::optional<config::Property> live = read ? running.find(option.key) : std::nullopt) {
       if (live->value != option.value)
         choices.remark(option.from() + " is not used: the cluster reports its own value.");
       continue;
@@ -273,9 +227,10 @@ void add_flink_files(const RealInputs& inputs, FlinkJob& job, Choices& choices) 
     } else if (read && !option.unknown.empty()) {
       choices.unresolved(option.key, option.place + ": it " + option.unknown);
     } else {
-      option.value = read || option.value.empty() || is_among(option.value, "true false") || has_printable_value(option)
-                         ? redact(option.value)
-                         : std::string(kRedacted);
+      option.value =
+          read || option.value.empty() || is_among(option.value, "true false") || config::has_printable_value(option)
+              ? secrets::redact(option.value)
+              : std::string(secrets::kRedacted);
       job.configuration.add(option);
     }
   }
@@ -289,9 +244,9 @@ Importer flink_importer() {
           "config.yaml, flink-conf.yaml, a FlinkDeployment, a Compose file, the output of EXPLAIN, or REST responses",
       .example = "flinkdeployment.yaml plan.txt -o job.yaml --set workload.rate=50k/s --set job.state=200GB",
       .printed = "Import the running job from its REST API, if you can.",
-      .workers = {"FlinkDeployment", "taskmanager"},
+      .workers = config::kFlinkWorkers,
       .graph_marker = "(table=[",
-      .recognises = &recognises_flink_options,
+      .recognises = &config::recognises_flink_options,
       .resolve = &resolve_flink_options,
       .choose_settings = &choose_flink_settings,
       .draft_job = &draft_flink_job};

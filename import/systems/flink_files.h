@@ -3,11 +3,9 @@
 
 #include "import/flink/flink_job.h"
 #include "import/importer.h"
+#include "io/config/flink_options.h"
 
 namespace wavetank::imports {
-
-/// The options of config.yaml or flink-conf.yaml as they are written; none if the file is malformed.
-std::vector<Property> flink_options_in(const TextFile& file);
 
 /// Adds the options and the version that `job` lacks. A value that is unknown or malformed is asked for.
 void add_flink_files(const RealInputs& inputs, FlinkJob& job, Choices& choices);

@@ -4,13 +4,13 @@
 #include <algorithm>
 
 #include "env/text.h"
-#include "import/systems/sql_script.h"
+#include "io/config/sql_script.h"
 
 namespace wavetank::imports {
 namespace {
 
-bool is_option_of_command(const std::string& key, const Pods& pods) {
-  return std::ranges::any_of(pods.commands, [&](const Command& command) {
+bool is_option_of_command(const std::string& key, const config::Pods& pods) {
+  return std::ranges::any_of(pods.commands, [&](const config::Command& command) {
     return std::ranges::any_of(command, [&](const std::string& word) {
       return word.starts_with("-D" + key + "=") || word.starts_with(key + "=");
     });
@@ -18,18 +18,19 @@ bool is_option_of_command(const std::string& key, const Pods& pods) {
 }
 
 /// The operator derives the parallelism from these fields, and overwrites parallelism.default. "" if there is none.
-std::string parallelism_field_line(const Pods& pods) {
+std::string parallelism_field_line(const config::Pods& pods) {
   if (pods.kind != "FlinkDeployment") return {};
   if (pods.fields.find({"replicas"})) return "# Remove spec.taskManager.replicas, and set spec.job.parallelism: ";
   return is_among(pods.fields.value("parallelism") + ".", ". 0.") ? "" : "# Set spec.job.parallelism: ";
 }
 
 scenarios::LinkedLine flink_option_line(const std::string& name, const std::vector<std::string>& spellings,
-                                        const Properties& script, const RealInputs& inputs) {
-  if (const std::optional<Property> set = script.find(spellings)) return {name, "SET '" + set->key + "' = '", "';"};
+                                        const config::Properties& script, const RealInputs& inputs) {
+  if (const std::optional<config::Property> set = script.find(spellings))
+    return {name, "SET '" + set->key + "' = '", "';"};
   if (const std::string field = parallelism_field_line(inputs.pods); name == "parallelism.default" && !field.empty())
     return {name, field};
-  const std::string key = inputs.settings.find(spellings).value_or(Property{name}).key;
+  const std::string key = inputs.settings.find(spellings).value_or(config::Property{name}).key;
   if (is_option_of_command(key, inputs.pods)) return {name, "-D" + key + "="};
   return {.name = name, .before = key + ": ", .only_strings = inputs.pods.kind == "FlinkDeployment"};
 }
@@ -37,9 +38,10 @@ scenarios::LinkedLine flink_option_line(const std::string& name, const std::vect
 }  // namespace
 
 std::vector<scenarios::LinkedLine> flink_option_lines(const RealInputs& inputs) {
-  const Properties script = inputs.sql ? session_options(*inputs.sql) : Properties();
-  const std::string service =
-      inputs.settings.find({"high-availability.type", "high-availability", "recovery.mode"}).value_or(Property()).value;
+  const config::Properties script = inputs.sql ? config::session_options(*inputs.sql) : config::Properties();
+  const std::string service = inputs.settings.find({"high-availability.type", "high-availability", "recovery.mode"})
+                                  .value_or(config::Property())
+                                  .value;
   const bool uses_zookeeper = mentions(lower_case(service), "zookeeper");
   std::vector<scenarios::LinkedLine> lines;
   for (const keys::RealKey& row : keys::table_of("flink")->keys) {

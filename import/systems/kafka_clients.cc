@@ -7,18 +7,19 @@
 #include "import/kafka/clients.h"
 #include "import/kafka/librdkafka.h"
 #include "import/systems/topology.h"
+#include "io/config/units.h"
 
 namespace wavetank::imports {
 namespace {
 
 /// An id that does not change from pod to pod is of no use, and one that changes with each start is not static.
-void check_instance_id(const Property& id, const Pods& pods, const std::string& key, Choices& choices) {
+void check_instance_id(const config::Property& id, const config::Pods& pods, const std::string& key, Choices& choices) {
   const bool varies = !id.unknown.empty() || id.assumed;
   const uint32_t replicas = choices.value_of("cluster.workers.count", 1u);
   if (mentions(id.value, "${random."))
-    choices.choose(key, "false", Basis::kDerived, id.from() + " is random, so a new process is a new member");
+    choices.choose(key, "false", config::Basis::kDerived, id.from() + " is random, so a new process is a new member");
   else if (varies && pods.kind == "Deployment")
-    choices.choose(key, "false", Basis::kGuessed,
+    choices.choose(key, "false", config::Basis::kGuessed,
                    id.from() + " has a placeholder, and the pods of a Deployment get new names");
   else if (!varies && id.value != kLoggedId && !id.value.empty() && replicas > 1 && !choices.given(key))
     choices.unresolved("group.instance.id",
@@ -29,16 +30,16 @@ void check_instance_id(const Property& id, const Pods& pods, const std::string& 
 void round_up_zero(const std::string& key, const char* shortest, Choices& choices) {
   for (const Choice& choice : choices.all())
     if (choice.key == key && choices.value_of(key, 1_s) == 0_s)
-      choices.choose(key, shortest, Basis::kDerived, choice.from + " is 0; this is the model's shortest time");
+      choices.choose(key, shortest, config::Basis::kDerived, choice.from + " is 0; this is the model's shortest time");
 }
 
 void choose_client(bool streams, RealInputs& inputs, Choices& choices) {
-  Properties& client = inputs.settings;
+  config::Properties& client = inputs.settings;
   import_table(kafka_system(streams), client, choices);
   for (const char* key :
        {"kafka.retry_backoff", "kafka.retry_backoff_max", "kafka.reconnect_backoff", "kafka.reconnect_backoff_max"})
     round_up_zero(key, "1ms", choices);
-  const std::optional<Property> id = client.take({"application.id", "group.id"});
+  const std::optional<config::Property> id = client.take({"application.id", "group.id"});
   if (id && id->unknown.empty() && inputs.name.empty()) inputs.name = id->value;
   choose_coordinators(inputs.topics, id && id->unknown.empty() ? id->value : "", choices);
   choose_replicas(inputs.pods, choices);
@@ -48,25 +49,25 @@ void choose_client(bool streams, RealInputs& inputs, Choices& choices) {
     check_instance_id(*member, inputs.pods, streams ? "streams.static_membership" : "consumer.static_membership",
                       choices);
   if (!inputs.pods.kind.empty())
-    choices.choose("faults.*.rolling_deploy.disk", inputs.pods.persistent ? "keep" : "lose", Basis::kDerived,
+    choices.choose("faults.*.rolling_deploy.disk", inputs.pods.persistent ? "keep" : "lose", config::Basis::kDerived,
                    inputs.pods.place + (inputs.pods.persistent ? ": volumes" : ": no persistent volume"));
   account_for_custom(inputs.custom, streams, choices);
-  account_for_remaining(kafka_rules(), client, choices);
+  config::account_for_remaining(kafka_rules(), client, choices);
 }
 
 /// The model has one value for a setting that all clients have. It is the consumer's.
-void merge_shared_settings(Properties& client) {
+void merge_shared_settings(config::Properties& client) {
   for (const keys::RealKey& row : keys::table_of("kafka-streams")->keys) {
     const std::string name(row.real);
     if (!row.ours.starts_with("kafka.") || name.starts_with("producer.")) continue;
-    if (const std::optional<Property> own = client.take({"main.consumer." + name, "consumer." + name}))
+    if (const std::optional<config::Property> own = client.take({"main.consumer." + name, "consumer." + name}))
       client.set(name, *own);
     if (client.value("producer." + name) == client.value(name)) client.take({"producer." + name});
   }
 }
 
 void choose_streams_settings(RealInputs& inputs, Choices& choices) {
-  Properties& client = inputs.settings;
+  config::Properties& client = inputs.settings;
   merge_shared_settings(client);
   if (client.value("processing.guarantee") == "exactly_once")
     choices.not_simulated("the first version of exactly_once, with a producer for each task");
@@ -78,7 +79,7 @@ void choose_streams_settings(RealInputs& inputs, Choices& choices) {
     for (const char* owned : {"session.timeout.ms", "heartbeat.interval.ms", "num.standby.replicas",
                               "max.warmup.replicas", "acceptable.recovery.lag", "probing.rebalance.interval.ms"})
       for (const std::string& name : keys::find_real("kafka-streams", owned)->names()) {
-        if (const std::optional<Property> unused = client.find({name}))
+        if (const std::optional<config::Property> unused = client.find({name}))
           choices.without_effect(name, unused->place + ": with group.protocol=streams, the brokers decide it");
         client.erase(name);
       }
@@ -86,7 +87,7 @@ void choose_streams_settings(RealInputs& inputs, Choices& choices) {
 }
 
 /// With Kafka's automatic commits off, Spring's listener container or Quarkus commits.
-void choose_framework_commit(const Property& mode, bool quarkus, Choices& choices) {
+void choose_framework_commit(const config::Property& mode, bool quarkus, Choices& choices) {
   const std::string key = "consumer.commit";
   const std::string word = letters_of(mode.value);
   if (!mode.unknown.empty()) return choices.ask(key, "after_processing", mode.from() + " " + mode.unknown);
@@ -94,27 +95,27 @@ void choose_framework_commit(const Property& mode, bool quarkus, Choices& choice
     return choices.guess(key, "after_processing", mode.from() + " is manual, so the code decides");
   if (!is_among(word, quarkus ? "throttled latest" : "batch record time count counttime"))
     return choices.ask(key, "after_processing", mode.from() + " has no counterpart in the model");
-  choices.choose(key, word == "throttled" ? "auto" : "after_processing", Basis::kDerived, mode.from());
+  choices.choose(key, word == "throttled" ? "auto" : "after_processing", config::Basis::kDerived, mode.from());
   if (word == "record" || word == "latest")
     choices.not_simulated(
         "a commit after each record (the model commits after each poll, and so repeats more records)");
   if (is_among(word, "time count counttime") && !choices.given(key))
-    choices.unresolved(printable_name(mode.key),
+    choices.unresolved(config::printable_name(mode.key),
                        mode.place + ": it can commit later than the model, which commits each poll");
 }
 
-void choose_commit(Properties& client, Choices& choices) {
-  const std::optional<Property> automatic = client.find({"enable.auto.commit"});
+void choose_commit(config::Properties& client, Choices& choices) {
+  const std::optional<config::Property> automatic = client.find({"enable.auto.commit"});
   const bool quarkus = client.find({kCommitStrategy}).has_value();
-  const std::optional<Property> mode = client.take({kAckMode, kCommitStrategy});
+  const std::optional<config::Property> mode = client.take({kAckMode, kCommitStrategy});
   if (automatic ? lower_case(automatic->value) != "false" : !mode) {
     if (quarkus && automatic)
       choices.unresolved("enable.auto.commit", automatic->place + ": Quarkus then commits records that still wait");
     return;
   }
   client.erase("enable.auto.commit");
-  if (const std::optional<Property> transactions = client.take({"transactional.id"}))
-    choices.choose("consumer.commit", "transaction", Basis::kDerived, transactions->from());
+  if (const std::optional<config::Property> transactions = client.take({"transactional.id"}))
+    choices.choose("consumer.commit", "transaction", config::Basis::kDerived, transactions->from());
   else if (mode)
     choose_framework_commit(*mode, quarkus, choices);
   else if (automatic)
@@ -122,15 +123,15 @@ void choose_commit(Properties& client, Choices& choices) {
 }
 
 /// Except under Quarkus, the code can also send by itself, and no setting says whether it then waits.
-void choose_awaited_sends(Properties& client, Choices& choices) {
+void choose_awaited_sends(config::Properties& client, Choices& choices) {
   const std::string key = "consumer.await_sends";
-  const std::optional<Property> waits = client.take({kAckAfterWrite});
+  const std::optional<config::Property> waits = client.take({kAckAfterWrite});
   const bool quarkus = client.find({kCommitStrategy}).has_value();
   if (choices.value_of<std::string>("consumer.commit", "") == "transaction") return;
   if (waits && !waits->unknown.empty())
     choices.ask(key, "false", waits->from() + " " + waits->unknown);
   else if (waits)
-    choices.choose(key, is_switched_on(*waits) ? "true" : "false", quarkus ? waits->basis() : Basis::kGuessed,
+    choices.choose(key, is_switched_on(*waits) ? "true" : "false", quarkus ? waits->basis() : config::Basis::kGuessed,
                    waits->from());
   else if (client.find({kAckMode}))
     choices.guess(key, "false", "Spring's KafkaTemplate.send() does not wait, unless the code waits for its result");
@@ -139,13 +140,13 @@ void choose_awaited_sends(Properties& client, Choices& choices) {
 }
 
 /// Java's producer turns its default idempotence off if another setting conflicts with it.
-void choose_java_idempotence(const Properties& client, Choices& choices) {
+void choose_java_idempotence(const config::Properties& client, Choices& choices) {
   const std::string key = "consumer.idempotence";
   const std::string acks = choices.value_of<std::string>("kafka.acks", "all");
   if (acks == "all" || choices.value_of<std::string>("consumer.commit", "") == "transaction") return;
-  const std::optional<Property> asked = client.find({"enable.idempotence"});
+  const std::optional<config::Property> asked = client.find({"enable.idempotence"});
   if (!asked)
-    choices.choose(key, "false", Basis::kDerived, fmt::format("acks={} turns idempotence off", acks));
+    choices.choose(key, "false", config::Basis::kDerived, fmt::format("acks={} turns idempotence off", acks));
   else if (is_switched_on(*asked) && !choices.given(key))
     choices.unresolved("enable.idempotence",
                        fmt::format("{}: with it, the producer refuses to start with acks={}", asked->place, acks));
@@ -160,10 +161,10 @@ void use_librdkafka_names(std::vector<scenarios::LinkedLine>& lines) {
 }
 
 void choose_consumer_settings(RealInputs& inputs, Choices& choices) {
-  Properties& client = inputs.settings;
+  config::Properties& client = inputs.settings;
   choose_library(client, choices);
   // A group of equal members uses the first assignor, and it is cooperative only if all in the list are.
-  if (std::optional<Property> assignors = client.find({"partition.assignment.strategy"});
+  if (std::optional<config::Property> assignors = client.find({"partition.assignment.strategy"});
       assignors && mentions(assignors->value, ",")) {
     assignors->value.erase(assignors->value.find(','));
     if (mentions(lower_case(assignors->value), "cooperative"))
@@ -180,11 +181,11 @@ void choose_consumer_settings(RealInputs& inputs, Choices& choices) {
     use_librdkafka_names(inputs.lines);
   }
   if (client.find({kCommitStrategy}))
-    choices.choose("consumer.framework", "quarkus", Basis::kDerived, "the files are those of Quarkus");
+    choices.choose("consumer.framework", "quarkus", config::Basis::kDerived, "the files are those of Quarkus");
   if (client.find({kAckMode})) inputs.also_printed = " The response of Spring's /actuator/env also helps.";
   if (choices.value_of<std::string>("consumer.group_protocol", "") != "consumer") return;
   for (const char* name : {"group.consumer.session.timeout.ms", "group.consumer.heartbeat.interval.ms"})
-    if (const std::optional<Property> setting = inputs.topics.broker_settings.find({name}))
+    if (const std::optional<config::Property> setting = inputs.topics.broker_settings.find({name}))
       import_property(*keys::find_real("kafka-consumer", name), *setting, choices);
   choices.guess("consumer.session_timeout", "45s", "with group.protocol=consumer, the brokers decide it");
 }
@@ -196,9 +197,9 @@ uint32_t guess_instances(Choices& choices) {
 
 /// A client closes within seconds, so only a shorter grace period matters. A deploy moves every task, and so takes
 /// longer to recover from than one crash.
-void suggest_deploy(const Pods& pods, uint32_t instances, const Choices& choices, JobDraft& job) {
-  const std::optional<Property> period = pods.fields.find({"grace"});
-  const Duration grace = std::min(keys::parse_real_duration(period ? period->value : "", 1_s).value_or(30_s), 3_s);
+void suggest_deploy(const config::Pods& pods, uint32_t instances, const Choices& choices, JobDraft& job) {
+  const std::optional<config::Property> period = pods.fields.find({"grace"});
+  const Duration grace = std::min(config::parse_real_duration(period ? period->value : "", 1_s).value_or(30_s), 3_s);
   job.next_steps.push_back(
       fmt::format("run {{}} --set summary='A rolling deploy.' --set workload.duration={}s --set 'faults=[{{at: 10s, "
                   "rolling_deploy: {{nodes: workers, "
@@ -259,7 +260,7 @@ Importer kafka_streams_importer() {
           .printed = "Give the application's log from its start, with \"StreamsConfig values\", if you have it.",
           .graph_marker = "Sub-topology:",
           .recognises = &recognises_kafka_settings,
-          .resolve = [](const std::vector<TextFile>& files,
+          .resolve = [](const std::vector<config::TextFile>& files,
                         RealInputs& inputs) { return resolve_kafka_settings(files, inputs, true); },
           .choose_settings = &choose_streams_settings,
           .draft_job = &draft_streams_job};
@@ -272,7 +273,7 @@ Importer kafka_consumer_importer() {
           .example = "application.yaml deployment.yaml -o job.yaml --set workload.rate=2k/s",
           .printed = "Give the application's log from its start, with \"ConsumerConfig values\", if you have it.",
           .recognises = &recognises_kafka_settings,
-          .resolve = [](const std::vector<TextFile>& files,
+          .resolve = [](const std::vector<config::TextFile>& files,
                         RealInputs& inputs) { return resolve_kafka_settings(files, inputs, false); },
           .choose_settings = &choose_consumer_settings,
           .draft_job = &draft_consumer_job};

@@ -9,15 +9,15 @@
 #include "env/text.h"
 #include "import/importer.h"
 #include "import/misspelt_keys.h"
-#include "import/remaining.h"
 #include "import/rounding.h"
+#include "io/config/remaining.h"
 
 namespace wavetank::imports {
 namespace {
 
 constexpr double kMostGeneratedKeys = 4e9;
 
-constexpr RemainingRules kSparkRules{
+constexpr config::RemainingRules kSparkRules{
     .title = "Spark",
     .families =
         "spark.hadoop.* spark.kubernetes.* spark.eventlog.* spark.history.* spark.ui.* spark.jars* spark.ssl.* "
@@ -29,9 +29,9 @@ constexpr RemainingRules kSparkRules{
         "spark.dynamicallocation.* spark.streaming.* spark.sql.broadcasttimeout *commitprotocolclass *committer*",
     .decisive = "spark.dynamicallocation.enabled spark.excludeonfailure.enabled spark.blacklist.enabled"};
 
-Result<bool> recognises_spark_defaults(const TextFile& file) {
-  return std::ranges::any_of(parse_java_properties(file),
-                             [](const Property& each) { return each.key.starts_with("spark."); });
+Result<bool> recognises_spark_defaults(const config::TextFile& file) {
+  return std::ranges::any_of(config::parse_java_properties(file),
+                             [](const config::Property& each) { return each.key.starts_with("spark."); });
 }
 
 /// These win over `--conf`.
@@ -41,10 +41,10 @@ constexpr std::pair<std::string_view, const char*> kSubmitOptions[] = {{"--maste
                                                                        {"--total-executor-cores", "spark.cores.max"}};
 
 /// The options of `spark-submit` win over the files.
-void read_submit_options(const Command& command, const std::string& place, std::vector<Property>& all) {
-  std::vector<Property> dedicated;
-  for (size_t i = position_of_program(command, "spark-submit") + 1; i < command.size() && command[i].starts_with('-');
-       ++i) {
+void read_submit_options(const config::Command& command, const std::string& place, std::vector<config::Property>& all) {
+  std::vector<config::Property> dedicated;
+  for (size_t i = config::position_of_program(command, "spark-submit") + 1;
+       i < command.size() && command[i].starts_with('-'); ++i) {
     const std::string option = command[i].substr(0, command[i].find('='));
     if (option == "--supervise") dedicated.push_back({"spark.driver.supervise", "true", place});
     if (is_among(option, "--supervise --verbose -v")) continue;
@@ -59,8 +59,8 @@ void read_submit_options(const Command& command, const std::string& place, std::
   all.insert(all.end(), dedicated.begin(), dedicated.end());
 }
 
-bool has_submit_option(const Pods& pods, std::string_view option) {
-  return std::ranges::any_of(pods.commands, [&](const Command& command) {
+bool has_submit_option(const config::Pods& pods, std::string_view option) {
+  return std::ranges::any_of(pods.commands, [&](const config::Command& command) {
     return std::ranges::any_of(command,
                                [&](const std::string& word) { return word.substr(0, word.find('=')) == option; });
   });
@@ -68,7 +68,7 @@ bool has_submit_option(const Pods& pods, std::string_view option) {
 
 /// The line that sets `name` where no other place overrides it.
 scenarios::LinkedLine spark_option_line(const std::string& name, const RealInputs& inputs) {
-  const Pods& pods = inputs.pods;
+  const config::Pods& pods = inputs.pods;
   if (pods.kind == "SparkApplication") {
     if (is_among(name, "spark.executor.instances spark.executor.cores"))
       return {name, fmt::format("# Set spec.{}: ", name.substr(name.find('.') + 1))};
@@ -82,11 +82,12 @@ scenarios::LinkedLine spark_option_line(const std::string& name, const RealInput
   return {name, fmt::format("--conf {}=", name)};
 }
 
-Result<void> resolve_spark_settings(const std::vector<TextFile>& files, RealInputs& inputs) {
-  std::vector<Property> all;
-  for (const TextFile& file : files) std::ranges::move(parse_java_properties(file), std::back_inserter(all));
-  for (const Command& command : inputs.pods.commands) read_submit_options(command, inputs.pods.place, all);
-  std::erase_if(all, [](const Property& property) { return !property.key.starts_with("spark."); });
+Result<void> resolve_spark_settings(const std::vector<config::TextFile>& files, RealInputs& inputs) {
+  std::vector<config::Property> all;
+  for (const config::TextFile& file : files)
+    std::ranges::move(config::parse_java_properties(file), std::back_inserter(all));
+  for (const config::Command& command : inputs.pods.commands) read_submit_options(command, inputs.pods.place, all);
+  std::erase_if(all, [](const config::Property& property) { return !property.key.starts_with("spark."); });
   resolve_in_order(all, inputs);
   for (const keys::RealKey& row : keys::table_of("spark")->keys)
     if (row.line.empty()) inputs.lines.push_back(spark_option_line(std::string(row.real), inputs));
@@ -94,17 +95,17 @@ Result<void> resolve_spark_settings(const std::vector<TextFile>& files, RealInpu
 }
 
 /// A standalone master hands out cores, up to spark.cores.max.
-void choose_standalone_executors(Properties& settings, Choices& choices) {
+void choose_standalone_executors(config::Properties& settings, Choices& choices) {
   const std::string key = "cluster.workers.count";
-  const std::optional<Property> instances = settings.find({"spark.executor.instances"});
+  const std::optional<config::Property> instances = settings.find({"spark.executor.instances"});
   if (instances) choices.without_effect(instances->key, instances->place + ": a standalone master does not read it");
   settings.erase("spark.executor.instances");
-  const std::optional<Property> total = settings.take({"spark.cores.max"});
+  const std::optional<config::Property> total = settings.take({"spark.cores.max"});
   uint32_t cores = 0;
   uint32_t each = 0;
   if (total && parse_option(total->value, cores) && parse_option(settings.value("spark.executor.cores"), each) &&
       each != 0)
-    choices.choose(key, std::to_string(cores / each), Basis::kDerived,
+    choices.choose(key, std::to_string(cores / each), config::Basis::kDerived,
                    total->from() + " / spark.executor.cores, if the cluster has them");
   else if (total || (instances && !choices.has(key)))
     choices.ask(key, "4",
@@ -112,9 +113,9 @@ void choose_standalone_executors(Properties& settings, Choices& choices) {
 }
 
 /// spark.executor.cores is the number of task slots, and Kubernetes can give an executor less CPU.
-void limit_executor_cpu(Properties& settings, Choices& choices) {
+void limit_executor_cpu(config::Properties& settings, Choices& choices) {
   const std::string key = "cluster.workers.cores";
-  const std::optional<Property> limit = settings.take({"spark.kubernetes.executor.limit.cores"});
+  const std::optional<config::Property> limit = settings.take({"spark.kubernetes.executor.limit.cores"});
   Choices limited;
   choose_cpu(limit, limited);
   if (limited.value_of(key, 0u) <= choices.value_of(key, 1u)) choose_cpu(limit, choices);
@@ -123,7 +124,7 @@ void limit_executor_cpu(Properties& settings, Choices& choices) {
 void choose_spark_settings(RealInputs& inputs, Choices& choices) {
   constexpr keys::RealKey kMaster{"spark.cluster_manager", "spark.master", keys::Form::kWord,
                                   "k8s=kubernetes yarn=yarn spark=standalone mesos>"};
-  std::optional<Property> master = inputs.settings.take({"spark.master"});
+  std::optional<config::Property> master = inputs.settings.take({"spark.master"});
   if (master) {
     if (!master->value.starts_with('$')) master->unknown.clear();
     master->value = master->value.substr(0, master->value.find_first_of(":[-"));
@@ -132,7 +133,7 @@ void choose_spark_settings(RealInputs& inputs, Choices& choices) {
     else
       import_property(kMaster, *master, choices);
     if (master->value == "k8s" || master->value == "yarn")
-      choices.choose("cluster.workers.cores", "1", Basis::kDerived, "the default of spark.executor.cores");
+      choices.choose("cluster.workers.cores", "1", config::Basis::kDerived, "the default of spark.executor.cores");
   }
   // The pods that submit an application are not its executors.
   if (!inputs.pods.runs("spark-submit")) {
@@ -141,26 +142,27 @@ void choose_spark_settings(RealInputs& inputs, Choices& choices) {
   }
   if (master && master->value == "spark") choose_standalone_executors(inputs.settings, choices);
   if (inputs.pods.kind == "SparkApplication")
-    choices.choose("cluster.workers.count", "1", Basis::kDerived, "the operator's default for executor.instances");
+    choices.choose("cluster.workers.count", "1", config::Basis::kDerived,
+                   "the operator's default for executor.instances");
   import_table("spark", inputs.settings, choices);
   if (!master || master->value == "k8s") limit_executor_cpu(inputs.settings, choices);
-  if (const std::optional<Property> restart = inputs.pods.fields.find({"restart"}))
+  if (const std::optional<config::Property> restart = inputs.pods.fields.find({"restart"}))
     import_property(
         {"spark.supervise", "restartPolicy.type", keys::Form::kWord, "Always=true OnFailure=true Never=false"},
         *restart, choices);
   take_misspelt_keys("spark", "", inputs.settings, choices);
-  account_for_remaining(kSparkRules, inputs.settings, choices);
+  config::account_for_remaining(kSparkRules, inputs.settings, choices);
 }
 
 /// The reports of one query, oldest first.
-Result<std::vector<Json>> progress_reports(RealInputs& inputs) {
-  std::map<std::string, std::vector<Json>> queries;
-  for (const TextFile& file : inputs.graphs) {
-    for (const TextFile& object : json_objects_in(without_log_frames(file), "numInputRows")) {
+Result<std::vector<config::Json>> progress_reports(RealInputs& inputs) {
+  std::map<std::string, std::vector<config::Json>> queries;
+  for (const config::TextFile& file : inputs.graphs) {
+    for (const config::TextFile& object : config::json_objects_in(config::without_log_frames(file), "numInputRows")) {
       // Another thread's line in the middle of a report spoils only that report.
-      const Result<Json> parsed = Json::parse(object.text, file.name);
+      const Result<config::Json> parsed = config::Json::parse(object.text, file.name);
       if (!parsed) continue;
-      const Json report = parsed->has("progress") ? (*parsed)["progress"] : *parsed;
+      const config::Json report = parsed->has("progress") ? (*parsed)["progress"] : *parsed;
       if (!report["sources"].items().empty())
         queries[report[report["name"].text().empty() ? "id" : "name"].text()].push_back(report);
     }
@@ -172,7 +174,7 @@ Result<std::vector<Json>> progress_reports(RealInputs& inputs) {
   for (auto& [name, reports] : queries) {
     names.push_back(escape::excerpt(name));
     if (queries.size() > 1 && !inputs.selection.names(name)) continue;
-    std::ranges::stable_sort(reports, {}, [](const Json& report) { return report["batchId"].count(); });
+    std::ranges::stable_sort(reports, {}, [](const config::Json& report) { return report["batchId"].count(); });
     if (inputs.name.empty()) inputs.name = reports.back()["name"].text();
     return reports;
   }
@@ -181,34 +183,35 @@ Result<std::vector<Json>> progress_reports(RealInputs& inputs) {
 }
 
 /// The seconds since the previous trigger; 0 for a first or empty batch. An event log has no totals.
-double seconds_covered(const Json& report) {
-  for (const Json& source : report["sources"].items())
+double seconds_covered(const config::Json& report) {
+  for (const config::Json& source : report["sources"].items())
     if (const double rate = source["inputRowsPerSecond"].number().value_or(0); rate > 0)
       return std::min(static_cast<double>(source["numInputRows"].count()) / rate, 1e6);
   return 0;
 }
 
-Stream draft_spark_sources(const std::vector<Json>& reports, Choices& choices, JobDraft& job) {
+Stream draft_spark_sources(const std::vector<config::Json>& reports, Choices& choices, JobDraft& job) {
   Stream stream;
-  const std::vector<Json> sources = reports.back()["sources"].items();
+  const std::vector<config::Json> sources = reports.back()["sources"].items();
   const bool gaps =
-      std::ranges::any_of(reports, [](const Json& report) { return report["numInputRows"].literal() == "0"; });
+      std::ranges::any_of(reports, [](const config::Json& report) { return report["numInputRows"].literal() == "0"; });
   for (size_t i = 0; i < sources.size(); ++i) {
     const bool kafka = sources[i]["description"].text().starts_with("Kafka");
-    Json offsets = sources[i]["endOffset"];
-    if (!offsets.is_object()) offsets = Json::parse(offsets.text(), "").value_or(Json());
+    config::Json offsets = sources[i]["endOffset"];
+    if (!offsets.is_object()) offsets = config::Json::parse(offsets.text(), "").value_or(config::Json());
     const std::vector<std::string> topics = kafka ? offsets.fields() : std::vector<std::string>();
     const std::string& name = stream.emplace_back(job.add_source(topics.empty() ? "events" : topics.front()));
     size_t partitions = 0;
     for (const std::string& topic : topics) partitions += offsets[topic].fields().size();
     if (partitions > 0)
-      choices.choose("job.sources." + name + ".partitions", std::to_string(partitions), Basis::kRead,
+      choices.choose("job.sources." + name + ".partitions", std::to_string(partitions), config::Basis::kRead,
                      "progress: endOffset");
     if (!kafka) choices.not_simulated(fmt::format("the connector of '{}' (simulated as a Kafka topic)", name));
     double rows = 0;
     double seconds = 0;
-    for (const Json& report : reports)
-      if (const std::vector<Json> each = report["sources"].items(); i < each.size() && seconds_covered(report) > 0) {
+    for (const config::Json& report : reports)
+      if (const std::vector<config::Json> each = report["sources"].items();
+          i < each.size() && seconds_covered(report) > 0) {
         rows += static_cast<double>(each[i]["numInputRows"].count());
         seconds += seconds_covered(report);
       }
@@ -222,41 +225,43 @@ Stream draft_spark_sources(const std::vector<Json>& reports, Choices& choices, J
           key,
           format_option(
               Rate{static_cast<uint64_t>(std::llround(std::clamp(rounded(rows / seconds) * 3600, 1.0, 1e15)))}),
-          gaps ? Basis::kGuessed : Basis::kDerived,
+          gaps ? config::Basis::kGuessed : config::Basis::kDerived,
           fmt::format("progress: numInputRows over {:.0f} s{}", seconds, gaps ? ", without idle triggers" : ""));
   }
   return stream;
 }
 
-void choose_spark_state(const Json& state, const std::string& name, Choices& choices) {
+void choose_spark_state(const config::Json& state, const std::string& name, Choices& choices) {
   // memoryUsedBytes includes cached older versions, and with RocksDB only its caches.
   const char* field = "memoryUsedBytes";
   int64_t bytes = state[field].count();
   for (const char* exact : {"stateOnCurrentVersionSizeBytes", "rocksdbSstFileSize"})
     if (state["customMetrics"][exact].count() > 0) bytes = state["customMetrics"][field = exact].count();
   if (bytes > 0 && !choices.given("job.state"))
-    choices.choose("job.operators." + name + ".state", size_text(static_cast<uint64_t>(bytes)), Basis::kRead,
+    choices.choose("job.operators." + name + ".state", size_text(static_cast<uint64_t>(bytes)), config::Basis::kRead,
                    fmt::format("progress: {}", field));
   if (const int64_t rows = state["numRowsTotal"].count(); rows > choices.value_of<int64_t>("workload.keys.count", 0))
-    choices.choose("workload.keys.count", std::to_string(rows), Basis::kGuessed, "one for each row in numRowsTotal");
+    choices.choose("workload.keys.count", std::to_string(rows), config::Basis::kGuessed,
+                   "one for each row in numRowsTotal");
   if (const int64_t partitions = state["numShufflePartitions"].count(); partitions > 0)
-    choices.choose("spark.shuffle.partitions", std::to_string(partitions), Basis::kRead,
+    choices.choose("spark.shuffle.partitions", std::to_string(partitions), config::Basis::kRead,
                    "progress: numShufflePartitions");
 }
 
 /// A key is kept for a time W after its first row. With K keys at the rate R, it has R × W / K duplicates in that time.
-void choose_duplicates(const Json& report, const Json& state, const std::string& name, Choices& choices) {
+void choose_duplicates(const config::Json& report, const config::Json& state, const std::string& name,
+                       Choices& choices) {
   const auto kept = static_cast<double>(state["numRowsTotal"].count());
   const auto fresh = static_cast<double>(state["numRowsUpdated"].count());
-  const Json dropped = state["customMetrics"]["numDroppedDuplicateRows"];
+  const config::Json dropped = state["customMetrics"]["numDroppedDuplicateRows"];
   if (kept == 0 || fresh == 0 || dropped.is_null() || seconds_covered(report) == 0) return;
   const double within = std::clamp(rounded(kept / fresh * seconds_covered(report)), 1.0, 1e7);
   choices.choose("job.operators." + name + ".deduplicate",
-                 fmt::format("{{within: {}}}", format_option(std::llround(within) * 1_s)), Basis::kDerived,
+                 fmt::format("{{within: {}}}", format_option(std::llround(within) * 1_s)), config::Basis::kDerived,
                  "progress: numRowsTotal / the rate of numRowsUpdated");
   const double duplicates = static_cast<double>(dropped.count()) / fresh;
   const double keys = std::min(kept * (1 + duplicates) / std::max(duplicates, 1e-9), kMostGeneratedKeys);
-  choices.choose("workload.keys.count", format_option(static_cast<uint64_t>(rounded(keys))), Basis::kDerived,
+  choices.choose("workload.keys.count", format_option(static_cast<uint64_t>(rounded(keys))), config::Basis::kDerived,
                  "progress: the share of numDroppedDuplicateRows");
   if (const double simulated = kept / keys; simulated > duplicates * 1.25)
     choices.remark(
@@ -266,11 +271,11 @@ void choose_duplicates(const Json& report, const Json& state, const std::string&
 }
 
 /// Spark lists the operator that is nearest to the sink first.
-Stream draft_spark_operators(const Json& report, Stream stream, Choices& choices, JobDraft& job) {
-  std::vector<Json> operators = report["stateOperators"].items();
+Stream draft_spark_operators(const config::Json& report, Stream stream, Choices& choices, JobDraft& job) {
+  std::vector<config::Json> operators = report["stateOperators"].items();
   std::ranges::reverse(operators);
   const bool watermark = report["eventTime"].has("watermark");
-  for (const Json& state : operators) {
+  for (const config::Json& state : operators) {
     const std::string real = state.has("operatorName") ? state["operatorName"].text() : "stateStoreSave";
     std::pair<std::string, std::string> kind{"running_aggregate", ""};
     if (real == "symmetricHashJoin")
@@ -297,12 +302,12 @@ Stream draft_spark_operators(const Json& report, Stream stream, Choices& choices
 }
 
 /// A batch takes its overhead, and the busy share of the time between two batches.
-void choose_spark_timing(const std::vector<Json>& reports, Choices& choices) {
+void choose_spark_timing(const std::vector<config::Json>& reports, Choices& choices) {
   std::vector<double> intervals;
   std::vector<double> batches;
   std::vector<double> overheads;
-  for (const Json& report : reports)
-    if (const Json times = report["durationMs"]; seconds_covered(report) > 0 && times.has("triggerExecution")) {
+  for (const config::Json& report : reports)
+    if (const config::Json times = report["durationMs"]; seconds_covered(report) > 0 && times.has("triggerExecution")) {
       intervals.push_back(seconds_covered(report) * 1000);
       batches.push_back(static_cast<double>(times["triggerExecution"].count()));
       overheads.push_back(0);
@@ -314,18 +319,19 @@ void choose_spark_timing(const std::vector<Json>& reports, Choices& choices) {
   const double interval = median(intervals).value_or(1);
   const double batch = median(batches).value_or(0);
   const double overhead = median(overheads).value_or(0);
-  choices.choose("spark.observed_batch_time", in_ms(rounded(batch)), Basis::kRead, "progress: triggerExecution");
+  choices.choose("spark.observed_batch_time", in_ms(rounded(batch)), config::Basis::kRead,
+                 "progress: triggerExecution");
   if (batch > 0.9 * interval) {
     choices.guess("spark.trigger", "0s", "each batch starts when the previous one has ended");
     choices.guess_usual("job.busy", "back-to-back batches do not show it; it decides how fast the job catches up");
     const double busy = std::min(choices.value_of("job.busy", Probability{}).ppb / 1e9, 1.0);
     return choices.choose("spark.batch_overhead", in_ms(rounded(std::max(overhead, batch * (1 - busy)))),
-                          Basis::kGuessed, "the part of triggerExecution that job.busy leaves");
+                          config::Basis::kGuessed, "the part of triggerExecution that job.busy leaves");
   }
-  choices.choose("spark.batch_overhead", in_ms(overhead), Basis::kRead,
+  choices.choose("spark.batch_overhead", in_ms(overhead), config::Basis::kRead,
                  "progress: queryPlanning, latestOffset, getBatch");
-  choices.choose("spark.trigger", format_option(std::llround(rounded(interval / 1000) * 10) * 100_ms), Basis::kDerived,
-                 "the median time between batches");
+  choices.choose("spark.trigger", format_option(std::llround(rounded(interval / 1000) * 10) * 100_ms),
+                 config::Basis::kDerived, "the median time between batches");
   choices.guess("job.busy", fmt::format("{:.0f}%", std::max(1.0, 100 * (batch - overhead) / interval)),
                 "an upper bound: the rest of triggerExecution / the trigger interval");
 }
@@ -336,14 +342,14 @@ Result<void> draft_spark_job(RealInputs& inputs, Choices& choices, JobDraft& job
     job.add_stand_in(true);
     choices.not_simulated("the query (add its progress reports)");
   } else {
-    const Result<std::vector<Json>> reports = progress_reports(inputs);
+    const Result<std::vector<config::Json>> reports = progress_reports(inputs);
     if (!reports) return tl::unexpected(reports.error());
     const Stream sources = draft_spark_sources(*reports, choices, job);
     const std::string name = job.add_sink("results", draft_spark_operators(reports->back(), sources, choices, job));
     const std::string sink = reports->back()["sink"]["description"].text();
     if (const bool files = sink.starts_with("FileSink") || sink.starts_with("DeltaSink");
         files || mentions(sink, "Kafka"))
-      choices.choose("job.sinks." + name + ".mode", files ? "transactional" : "plain", Basis::kDerived,
+      choices.choose("job.sinks." + name + ".mode", files ? "transactional" : "plain", config::Basis::kDerived,
                      "progress: sink.description");
     choose_spark_timing(*reports, choices);
     choices.not_simulated(

@@ -20,7 +20,7 @@ struct PlanLine {
 };
 
 /// The operators of the last optimised plan in the file.
-std::vector<PlanLine> plan_lines(const TextFile& file) {
+std::vector<PlanLine> plan_lines(const config::TextFile& file) {
   std::vector<PlanLine> lines;
   bool inside = true;
   int number = 0;
@@ -45,7 +45,7 @@ struct PlanStream {
 
 class PlanMapper {
  public:
-  PlanMapper(const TextFile& file, Choices& choices, JobDraft& job)
+  PlanMapper(const config::TextFile& file, Choices& choices, JobDraft& job)
       : file_(file), lines_(plan_lines(file)), choices_(choices), job_(job) {}
 
   Result<void> map() {
@@ -141,13 +141,14 @@ class PlanMapper {
                              op.type);
     for (const Setting& setting : op.settings)
       choices_.choose(fmt::format("job.operators.{}.{}.{}", name, op.type, setting.key), setting.values.front(),
-                      op.differences.empty() ? Basis::kRead : Basis::kGuessed, file_.place(line.number));
+                      op.differences.empty() ? config::Basis::kRead : config::Basis::kGuessed,
+                      file_.place(line.number));
     for (const std::string& difference : op.differences)
       choices_.not_simulated(replaced(difference, "{}", "'" + name + "'"));
     return name;
   }
 
-  const TextFile& file_;
+  const config::TextFile& file_;
   const std::vector<PlanLine> lines_;
   Choices& choices_;
   JobDraft& job_;
@@ -158,7 +159,7 @@ class PlanMapper {
 
 }  // namespace
 
-Result<void> draft_sql_plan(const TextFile& file, Choices& choices, JobDraft& job) {
+Result<void> draft_sql_plan(const config::TextFile& file, Choices& choices, JobDraft& job) {
   return PlanMapper(file, choices, job).map();
 }
 

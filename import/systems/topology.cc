@@ -22,7 +22,7 @@ struct TopologyNode {
   std::vector<std::string> outputs;
 };
 
-std::vector<TopologyNode> topology_nodes(const TextFile& file) {
+std::vector<TopologyNode> topology_nodes(const config::TextFile& file) {
   std::vector<TopologyNode> nodes;
   bool global = false;
   int number = 0;
@@ -52,7 +52,7 @@ std::vector<TopologyNode> topology_nodes(const TextFile& file) {
 
 class TopologyMapper {
  public:
-  TopologyMapper(const TextFile& file, const std::vector<TopologyNode>& nodes, Choices& choices, JobDraft& job)
+  TopologyMapper(const config::TextFile& file, const std::vector<TopologyNode>& nodes, Choices& choices, JobDraft& job)
       : file_(file), nodes_(nodes), choices_(choices), job_(job) {}
 
   void map() {
@@ -163,7 +163,8 @@ class TopologyMapper {
     const std::string name = job_.add_join("table_join", {input, rows}, "temporal_join", 0_s);
     const std::string key = "job.operators." + name + ".temporal_join.type";
     if (join.name.starts_with("KSTREAM-"))
-      choices_.choose(key, mentions(join.name, "LEFTJOIN") ? "left" : "inner", Basis::kRead, file_.place(join.line));
+      choices_.choose(key, mentions(join.name, "LEFTJOIN") ? "left" : "inner", config::Basis::kRead,
+                      file_.place(join.line));
     choices_.guess(key, "left", "the name of the join does not show its type");
     return {name};
   }
@@ -189,7 +190,7 @@ class TopologyMapper {
     return {job_.add_keyed(mentions(store, "STATE-STORE") ? "store" : store, input, "running_aggregate")};
   }
 
-  const TextFile& file_;
+  const config::TextFile& file_;
   const std::vector<TopologyNode>& nodes_;
   Choices& choices_;
   JobDraft& job_;
@@ -199,8 +200,8 @@ class TopologyMapper {
 
 }  // namespace
 
-Result<void> draft_topology(const TextFile& file, Choices& choices, JobDraft& job) {
-  const std::vector<TopologyNode> nodes = topology_nodes(without_log_frames(file));
+Result<void> draft_topology(const config::TextFile& file, Choices& choices, JobDraft& job) {
+  const std::vector<TopologyNode> nodes = topology_nodes(config::without_log_frames(file));
   if (nodes.empty() || nodes.size() > limits::kMapKeys)
     return file.error(0, fmt::format("expected a topology of 1 to {} nodes", limits::kMapKeys));
   const auto described = [&](const std::string& name) {

@@ -6,6 +6,6 @@
 namespace wavetank::imports {
 
 /// Adds its topics, stores, joins and repartitions to `job`. Fails if the description is incomplete.
-Result<void> draft_topology(const TextFile& file, Choices& choices, JobDraft& job);
+Result<void> draft_topology(const config::TextFile& file, Choices& choices, JobDraft& job);
 
 }  // namespace wavetank::imports

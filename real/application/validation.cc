@@ -7,6 +7,7 @@
 #include <cctype>
 #include <iterator>
 
+#include "io/records/database.h"
 #include "real/application/known_failures.h"
 #include "real/application/without_kafka.h"
 #include "real/compare/contract.h"
@@ -16,7 +17,6 @@
 #include "real/services/recipe.h"
 #include "real/spec/flink_files.h"
 #include "scenarios/text/name.h"
-#include "verify/sources/database.h"
 
 namespace wavetank::real {
 namespace {
@@ -249,7 +249,7 @@ class SpecReview {
       add(path, "`format` needs `command` or `file`, or a `service`");
     check_pairs({"outputs", output.name, "env"}, output.env);
     if (!output.file.empty()) check_location(path, output.file, "`file` can read only local files, by their path");
-    if (!output.database.empty() && !verify::is_postgres_address(output.database))
+    if (!output.database.empty() && !records::is_postgres_address(output.database))
       check_location(path, output.database, "`database` can read only PostgreSQL and SQLite");
   }
 

@@ -9,9 +9,9 @@
 #include <map>
 #include <set>
 
+#include "io/records/database.h"
 #include "real/cause/story.h"
 #include "real/record/steps.h"
-#include "verify/sources/database.h"
 
 namespace wavetank::real {
 namespace {
@@ -25,7 +25,7 @@ bool names_service(const OutputSpec& output, const ServiceSpec& service) {
     return " " + text + " ";
   };
   // The path of a URL is the database's name, and an argument with spaces is mostly a query.
-  std::string text = verify::is_postgres_address(output.database) ? output.database : "";
+  std::string text = records::is_postgres_address(output.database) ? output.database : "";
   if (std::ranges::count(text, '/') > 2) text.erase(text.rfind('/'));
   for (const std::string& word : output.command)
     if (word.find(' ') == std::string::npos || output.command.front().ends_with("sh")) text += " " + word;
@@ -48,7 +48,7 @@ std::vector<std::string> readers_of_service(const ServiceSpec& service, const Ap
     };
     if (is_named(service)) named.push_back(output.name);
     if (std::ranges::none_of(spec.services, is_named) &&
-        (shares_files || !output.command.empty() || verify::is_postgres_address(output.database)))
+        (shares_files || !output.command.empty() || records::is_postgres_address(output.database)))
       possible.push_back(output.name);
   }
   const auto unnamed = std::ranges::count_if(stores, [&](const ServiceSpec* each) {

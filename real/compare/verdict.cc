@@ -9,7 +9,6 @@
 #include <span>
 
 #include "env/counted.h"
-#include "oracle/guarantee.h"
 #include "real/cause/story.h"
 #include "real/compare/contract_terms.h"
 #include "real/compare/failed_requests.h"
@@ -65,7 +64,7 @@ class Verdicts {
   /// `doubt`, unless it is empty, concerns all outputs.
   OutputJudgement finish(const std::string& doubt) {
     if (findings_.empty()) finding_of(false).waivers.emplace_back("the application has no output that is judged");
-    for (auto& [guarantee, finding] : findings_) {
+    for (auto& [exactly_once, finding] : findings_) {
       add_common_waivers(finding);
       if (!doubt.empty()) finding.waivers.push_back(doubt);
       finding.verdict = finding.violations > 0    ? Verdict::kViolated
@@ -87,12 +86,10 @@ class Verdicts {
 
  private:
   Finding& finding_of(bool exactly_once) {
-    const oracle::Guarantee guarantee =
-        exactly_once ? oracle::Guarantee::kExactlyOnce : oracle::Guarantee::kAtLeastOnce;
+    const char* const name = exactly_once ? "exactly-once" : "at-least-once";
     const char* const sentence = exactly_once ? "The output has the results of a run without faults, each exactly once."
                                               : "The output has every result of a run without faults.";
-    return findings_.try_emplace(guarantee, Finding{std::string(oracle::invariant_of(guarantee)), sentence})
-        .first->second;
+    return findings_.try_emplace(exactly_once, Finding{name, sentence}).first->second;
   }
 
   void add_finding(const JudgedOutput& output, const OutputComparison& found) {
@@ -252,7 +249,7 @@ class Verdicts {
   scenarios::RunResult& run_;
   OutputJudgement judgement_;
   size_t listed_inputs_ = 0;
-  std::map<oracle::Guarantee, Finding> findings_;
+  std::map<bool, Finding, std::greater<>> findings_;  // exactly-once first
   std::vector<std::string> unknown_topics_;  // they may take dead letters, or results that the fault has made wrong
   std::vector<std::string> self_test_lines_;
 };

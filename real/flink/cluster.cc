@@ -136,9 +136,9 @@ class FlinkControl final : public Output, private BuiltInServer {
     for (const SqlJob::Statement& statement : sql_job_of(spec).statements)
       text += fmt::format("{0}{2}{1}{2}", statement.place, expand_variables(statement.text, site_.variables()), '\0');
     write("script", std::exchange(text, ""));
-    imports::Mounts folders = spec.files->folders;
-    if (flink_local_path(spec, "/").empty()) folders = {{"/", {imports::FolderKind::kShared}}};
-    folders[imports::mount_path(site_.shared_folder())] = {imports::FolderKind::kShared};
+    config::Mounts folders = spec.files->folders;
+    if (flink_local_path(spec, "/").empty()) folders = {{"/", {config::FolderKind::kShared}}};
+    folders[config::mount_path(site_.shared_folder())] = {config::FolderKind::kShared};
     for (const auto& [path, mount] : folders)
       text += fmt::format("{0}{2}{1}{2}", path, flink_folder_root(mount.kind), '\0');
     write("folders", text);

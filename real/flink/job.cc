@@ -36,7 +36,7 @@ Result<std::string> pyflink_jar_for(const FlinkSpec& spec, const std::string& di
 
 WantedFlink wanted_flink(const FlinkSpec& spec, const std::string& directory) {
   if (!spec.version.empty()) return {spec.version, "flink.version"};
-  if (const std::optional<imports::Property>& version = spec.files->deployment.version)
+  if (const std::optional<config::Property>& version = spec.files->deployment.version)
     return {version->value, version->place};
   if (const Result<PyFlink> python = spec.is_python() ? find_pyflink(spec, directory) : PyFlink();
       python && !python->version.empty())
@@ -77,7 +77,7 @@ std::string flink_main_class(const FlinkSpec& spec) {
   if (spec.is_sql()) return "wavetank.SqlScript";
   if (spec.is_python()) return "org.apache.flink.client.python.PythonDriver";
   if (!spec.main_class.empty()) return spec.main_class;
-  return spec.files->deployment.main_class.value_or(imports::Property()).value;
+  return spec.files->deployment.main_class.value_or(config::Property()).value;
 }
 
 std::vector<std::string> flink_job_arguments(const FlinkSpec& spec) {
@@ -93,7 +93,7 @@ std::vector<std::string> flink_job_arguments(const FlinkSpec& spec) {
 }
 
 std::vector<std::string> flink_variables(const FlinkSpec& spec, const std::string& process) {
-  const imports::FlinkApplication& deployment = spec.files->deployment;
+  const config::FlinkApplication& deployment = spec.files->deployment;
   const bool manager = process == "jobmanager";
   std::vector<std::string> variables = manager ? deployment.manager_env : deployment.worker_env;
   const std::string prefix = manager ? "containerized.master.env." : "containerized.taskmanager.env.";
@@ -106,12 +106,12 @@ std::vector<std::string> flink_variables(const FlinkSpec& spec, const std::strin
 
 bool is_applied_flink_variable(const FlinkSpec& spec, const std::string& key) {
   const size_t name = key.find(".env.");
-  return name != std::string::npos && !imports::describes_image(key.substr(name + 5)) &&
-         spec.files->deployment.platform != imports::FlinkApplication::Platform::kStandalone;
+  return name != std::string::npos && !config::describes_image(key.substr(name + 5)) &&
+         spec.files->deployment.platform != config::FlinkApplication::Platform::kStandalone;
 }
 
 bool is_managed_flink(const FlinkSpec& spec) {
-  using enum imports::FlinkApplication::Platform;
+  using enum config::FlinkApplication::Platform;
   if (spec.files->deployment.platform != kUnknown) return spec.files->deployment.platform == kManaged;
   return mentions(spec.high_availability(), "kubernetes") || std::ranges::any_of(spec.settings, [](const auto& each) {
            return each.first.starts_with("kubernetes.") || each.first.starts_with("yarn.");

@@ -88,7 +88,7 @@ std::vector<std::string> planned_addresses(const ApplicationSpec& spec) {
 }  // namespace
 
 std::vector<std::string> replaced_flink_fields(const FlinkSpec& spec) {
-  const imports::FlinkApplication& deployment = spec.files->deployment;
+  const config::FlinkApplication& deployment = spec.files->deployment;
   std::vector<std::string> fields = sql_job_of(spec).replaced;
   if (deployment.version && !spec.version.empty() && !is_flink_version(spec.version, deployment.version->value))
     fields.push_back(fmt::format("{} (now {})", deployment.version->key, spec.version));

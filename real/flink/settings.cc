@@ -44,7 +44,7 @@ void redirect_flink_folders(const FlinkSpec& spec, FlinkSettings& values) {
     if (!values.contains(setting.key)) continue;
     const bool assumed = spec.files->assumed_shared.contains(setting.key);
     const std::string root =
-        flink_folder_root(assumed ? imports::FolderKind::kShared : flink_folder_kind(spec, values[setting.key]));
+        flink_folder_root(assumed ? config::FolderKind::kShared : flink_folder_kind(spec, values[setting.key]));
     values[setting.key] = root + setting.name;
     if (root.empty()) values.erase(setting.key);
   }

@@ -10,7 +10,7 @@
 
 #include "env/escape.h"
 #include "env/text.h"
-#include "import/systems/sql_script.h"
+#include "io/config/sql_script.h"
 #include "real/flink/settings.h"
 #include "real/host/process.h"
 #include "real/spec/flink_files.h"
@@ -85,7 +85,7 @@ class SqlJobReader {
 
   SqlJob read() {
     const std::vector<std::string> variables = flink_script_variables(spec_);
-    for (const auto& [whole, last_line] : imports::sql_statements(script_)) {
+    for (const auto& [whole, last_line] : config::sql_statements(script_)) {
       const std::string text = stripped(whole);
       const std::string from_start = whole.substr(whole.find(text));
       place_ = script_.place(last_line - static_cast<int>(std::ranges::count(from_start, '\n')));
@@ -164,7 +164,7 @@ class SqlJobReader {
     const std::string outline = sql_outline(text);
     const size_t start = start_of_sql_options(outline);
     const size_t end = outline.find(')', std::min(start, outline.size()));
-    const std::string name = imports::table_after(text, "create", "or replace temporary table catalog if not exists");
+    const std::string name = config::table_after(text, "create", "or replace temporary table catalog if not exists");
     if (end == std::string::npos || name.empty()) return text;
     created_.insert(name);
     SqlOptions options = sql_options_in(text.substr(start, end - start));
@@ -232,7 +232,7 @@ class SqlJobReader {
     std::string path = flink_local_path(spec_, value);
     // A REST catalog has a name there.
     if (!path.starts_with('/')) return {};
-    if (flink_folder_kind(spec_, value) == imports::FolderKind::kShared) return path;
+    if (flink_folder_kind(spec_, value) == config::FolderKind::kShared) return path;
     refuse(fmt::format("{}: the files do not show that all machines share the folder {}", escape::excerpt(key),
                        escape::excerpt(path, 200)),
            fmt::format("a test reads results only from shared storage; if it is shared, add --flink-shared-folder {} "
@@ -242,8 +242,8 @@ class SqlJobReader {
   }
 
   const FlinkSpec& spec_;
-  const imports::TextFile& script_ = spec_.files->script;
-  const std::vector<std::string> written_ = imports::written_tables(script_);
+  const config::TextFile& script_ = spec_.files->script;
+  const std::vector<std::string> written_ = config::written_tables(script_);
   SqlJob job_;
   std::set<std::string> created_;
   std::string place_;  // of the current statement

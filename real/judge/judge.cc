@@ -22,10 +22,10 @@
 #include "real/progress/exits.h"
 #include "scenarios/run/accounting_check.h"
 #include "scenarios/run/assessment.h"
+#include "scenarios/run/consumer_evidence.h"
 #include "scenarios/run/standard_checks.h"
 #include "scenarios/suite/verdict.h"
 #include "scenarios/text/review.h"
-#include "systems/pipeline/invariants/invariants.h"
 #include "wavetank/system.h"
 
 namespace wavetank::real {
@@ -84,11 +84,11 @@ void check_time_limits(const scenarios::Scenario& scenario, scenarios::RunResult
   for (std::optional<Duration>* limit :
        {&expect.output_gap, &expect.latency.p50, &expect.latency.p99, &expect.latency.max})
     if (*limit) **limit += slack;
-  const pipeline::ConsumerEvidence consumer{
+  const scenarios::ConsumerEvidence consumer{
       run.consumer.value_or(faults::ConsumerView{}), {}, expect.output_gap, expect.latency};
   std::vector<NamedInvariant> limits;
-  if (expect.output_gap) limits.push_back(pipeline::check_output_gap(consumer));
-  if (expect.latency != faults::LatencyLimits{}) limits.push_back(pipeline::check_latency(consumer));
+  if (expect.output_gap) limits.push_back(scenarios::check_output_gap(consumer));
+  if (expect.latency != faults::LatencyLimits{}) limits.push_back(scenarios::check_latency(consumer));
   std::ranges::move(faults::judge(limits, {}, {}), std::back_inserter(run.findings));
 }
 

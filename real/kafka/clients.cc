@@ -15,12 +15,12 @@
 #include <tuple>
 
 #include "env/text.h"
+#include "io/records/kafka.h"
 #include "real/host/sandbox.h"
 #include "real/kafka/messages.h"
 #include "real/kafka/protocol.h"
 #include "real/kafka/servers.h"
 #include "real/world/loop.h"
-#include "verify/sources/kafka.h"
 
 namespace wavetank::real {
 namespace {
@@ -246,18 +246,18 @@ ProgressSurvey KafkaAdmin::complete(ProgressSurvey survey, const std::set<std::s
 }
 
 Stream KafkaAdmin::read_topic(Stream stream) {
-  verify::Control control;
-  const auto topic = verify::open_topic({servers_, stream.name}, {}, control);
+  records::Control control;
+  const auto topic = records::open_topic({servers_, stream.name}, {}, control);
   Result<bool> more = topic ? Result<bool>(true) : tl::unexpected(topic.error());
   const auto copy = [](std::optional<std::string_view> bytes) { return std::optional<std::string>(bytes); };
-  for (verify::KafkaRecord record; more && (more = (*topic)->next(record)) && *more;) {
+  for (records::KafkaRecord record; more && (more = (*topic)->next(record)) && *more;) {
     stream.log_append_time = record.log_append_time;
     stream.records.push_back({.partition = static_cast<int32_t>(record.partition),
                               .offset = record.offset,
                               .timestamp_ms = record.timestamp_ms,
                               .key = copy(record.key),
                               .value = copy(record.value),
-                              .headers = message_headers(verify::latest_message(**topic))});
+                              .headers = message_headers(records::latest_message(**topic))});
   }
   if (!more) stream.unreadable = more.error().message;
   std::ranges::sort(stream.records, {},

@@ -86,7 +86,7 @@ std::string node_properties(const NodePlace& node, const std::vector<NodeId>& co
 }  // namespace
 
 std::string cluster_properties(const BrokerSettings& settings) {
-  const engine::KafkaConfig& kafka = settings.timers;
+  const BrokerTimers& kafka = settings.timers;
   std::string text;
   const auto set = [&](std::string_view key, const auto& value) { text += fmt::format("{}={}\n", key, value); };
   const auto set_ms = [&](std::string_view key, Duration value) { set(key, value.ns / 1'000'000); };

@@ -4,7 +4,6 @@
 #include <string>
 #include <vector>
 
-#include "engine/kafka/config.h"
 #include "real/host/sandbox.h"
 #include "real/kafka/installation.h"
 #include "real/world/broker.h"
@@ -18,11 +17,31 @@ inline constexpr uint16_t kProxiedPort = 19092;
 /// For replication and for Wavetank's own clients, whose requests are no protocol steps of the application.
 inline constexpr uint16_t kDirectPort = 9094;
 
+/// The defaults are those of Kafka 4.0.
+struct BrokerTimers {
+  bool unclean_election = false;
+  bool controlled_shutdown = true;
+  Duration broker_session_timeout = 9_s;
+  Duration broker_heartbeat_interval = 2_s;
+  Duration replica_lag_time = 30_s;
+  Duration replica_fetch_wait = 500_ms;
+  Duration replica_fetch_backoff = 1_s;
+  Duration replica_socket_timeout = 30_s;
+  Duration leader_rebalance_interval = 300_s;  ///< 0: leadership never returns to the preferred replica
+  Duration high_watermark_checkpoint_interval = 5_s;
+  Duration controller_fetch_timeout = 2_s;
+  Duration transaction_sweep_interval = 10_s;
+  Duration initial_rebalance_delay = 3_s;
+  Duration cleaner_interval = 15_s;
+  uint32_t offsets_replicas = 0;      ///< 0: as other topics
+  uint32_t transaction_replicas = 0;  ///< likewise
+};
+
 struct BrokerSettings {
   uint32_t brokers = 1;
   uint32_t replicas = 1;
   uint32_t min_in_sync = 1;
-  engine::KafkaConfig timers;
+  BrokerTimers timers;
   std::vector<std::string> further;  ///< KEY=VALUE
 };
 /// What all servers of a cluster have in common.

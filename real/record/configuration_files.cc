@@ -73,32 +73,32 @@ SecretFiles working_folders(const scenarios::Scenario& scenario, const scenarios
   return folders;
 }
 
-void add_secrets_of_script(const std::string& text, std::vector<scenarios::Secret>& secrets) {
+void add_secrets_of_script(const std::string& text, std::vector<secrets::Secret>& secrets) {
   for (const std::string& line : lines_of(replaced(text, "\\\n", " "))) {
     if (stripped(line).starts_with('#')) continue;
-    std::vector<scenarios::SecretPart> parts = scenarios::credentials_in(line);
-    const std::vector<scenarios::SecretPart> placed = scenarios::secrets_of_command({line}).front();
+    std::vector<secrets::SecretPart> parts = secrets::credentials_in(line);
+    const std::vector<secrets::SecretPart> placed = scenarios::secrets_of_command({line}).front();
     parts.insert(parts.end(), placed.begin(), placed.end());
-    for (const scenarios::SecretPart& part : parts)
+    for (const secrets::SecretPart& part : parts)
       if (const std::string value = line.substr(part.begin, part.size); !mentions_any(value, {"$", "`"}))
         secrets.push_back({value, part.secrecy});
   }
 }
 
 /// Of each 'KEY' = 'VALUE'. Only credentials count, because the other values name topics, formats and columns.
-void add_secrets_of_sql(const std::string& text, std::vector<scenarios::Secret>& secrets) {
+void add_secrets_of_sql(const std::string& text, std::vector<secrets::Secret>& secrets) {
   const std::vector<std::string> parts = words_of(text, "'");
   for (size_t i = 0; i + 2 < parts.size(); ++i)
     if (stripped(parts[i + 1]) == "=")
-      for (scenarios::Secret& secret :
-           scenarios::secrets_of_configuration("", fmt::format("{}={}", parts[i], parts[i + 2])))
-        if (secret.secrecy == scenarios::Secrecy::kCredential) secrets.push_back(std::move(secret));
+      for (secrets::Secret& secret :
+           secrets::secrets_of_configuration("", fmt::format("{}={}", parts[i], parts[i + 2])))
+        if (secret.secrecy == secrets::Secrecy::kCredential) secrets.push_back(std::move(secret));
 }
 
 }  // namespace
 
-std::vector<scenarios::Secret> secrets_of_configuration_files(const scenarios::Scenario& scenario,
-                                                              scenarios::Node& root) {
+std::vector<secrets::Secret> secrets_of_configuration_files(const scenarios::Scenario& scenario,
+                                                            scenarios::Node& root) {
   const SecretFiles folders = working_folders(scenario, root);
   SecretFiles configurations;
   for (const scenarios::LinkedKey& key : scenario.linked_keys) configurations.insert(key.file);
@@ -108,7 +108,7 @@ std::vector<scenarios::Secret> secrets_of_configuration_files(const scenarios::S
   SecretFiles named;
   for (const scenarios::SecretValue& value : scenarios::possible_secret_values_in(root))
     add_files_named_in(value.node->text, folders, named);
-  std::vector<scenarios::Secret> secrets;
+  std::vector<secrets::Secret> secrets;
   for (const scenarios::Node::Entry& section : root.entries)
     if (const scenarios::Node* const script = section.value.find("script");
         script != nullptr && script->text.ends_with(".sql"))
@@ -124,7 +124,7 @@ std::vector<scenarios::Secret> secrets_of_configuration_files(const scenarios::S
   for (const std::filesystem::path& file : named)
     if (const std::string text = small_text_file(file);
         configurations.contains(file) || is_configuration_file(file, text))
-      std::ranges::move(scenarios::secrets_of_configuration(file, text), std::back_inserter(secrets));
+      std::ranges::move(secrets::secrets_of_configuration(file, text), std::back_inserter(secrets));
   return secrets;
 }
 

@@ -3,15 +3,14 @@
 
 #include <vector>
 
+#include "io/secrets/setting_secrets.h"
 #include "scenarios/scenario.h"
 #include "scenarios/text/document.h"
-#include "scenarios/text/setting_secrets.h"
 
 namespace wavetank::real {
 
 /// Of a job's `config`, the files of `settings_from`, and the configuration files and shell scripts that a command or
 /// an `env` names. `root` is the scenario as write_scenario() writes it. A file that cannot be read has none.
-std::vector<scenarios::Secret> secrets_of_configuration_files(const scenarios::Scenario& scenario,
-                                                              scenarios::Node& root);
+std::vector<secrets::Secret> secrets_of_configuration_files(const scenarios::Scenario& scenario, scenarios::Node& root);
 
 }  // namespace wavetank::real

@@ -9,11 +9,11 @@
 #include "env/escape.h"
 #include "env/limits.h"
 #include "io/output_file.h"
+#include "io/records/base64.h"
 #include "real/record/colours.h"
 #include "real/record/gzip_file.h"
 #include "reports/described_json.h"
 #include "reports/json_schema.h"
-#include "verify/sources/base64.h"
 
 namespace wavetank::real {
 namespace {
@@ -37,8 +37,8 @@ void append_stored(std::string& text, StoredRecord record) {
   if (!binary(record.key) && !binary(record.value) && std::ranges::none_of(record.headers, binary_header))
     return append_entry(text, "record", record);
   for (std::optional<std::string>* bytes : {&record.key, &record.value})
-    if (*bytes) **bytes = verify::encode_base64(**bytes);
-  for (scenarios::ClientFact& header : record.headers) header.value = verify::encode_base64(header.value);
+    if (*bytes) **bytes = records::encode_base64(**bytes);
+  for (scenarios::ClientFact& header : record.headers) header.value = records::encode_base64(header.value);
   append_entry(text, "binary_record", record);
 }
 
@@ -119,9 +119,9 @@ class RecordParser {
     if (stream_ == nullptr) return false;
     StoredRecord& stored = append(stream_->records, json);
     for (std::optional<std::string>* bytes : {&stored.key, &stored.value})
-      if (binary && *bytes && !verify::decode_base64(std::string(**bytes), **bytes)) return false;
+      if (binary && *bytes && !records::decode_base64(std::string(**bytes), **bytes)) return false;
     for (scenarios::ClientFact& header : stored.headers)
-      if (binary && !verify::decode_base64(std::string(header.value), header.value)) return false;
+      if (binary && !records::decode_base64(std::string(header.value), header.value)) return false;
     return is_plausible_or_never(stored.written) && is_plausible_or_never(stored.seen);
   }
 

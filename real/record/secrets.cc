@@ -12,16 +12,16 @@
 
 #include "env/escape.h"
 #include "env/text.h"
+#include "io/secrets/url.h"
 #include "real/record/configuration_files.h"
 #include "scenarios/text/reader.h"
 #include "scenarios/text/real_section.h"
 #include "scenarios/text/secret_values.h"
-#include "verify/sources/url.h"
 
 namespace wavetank::real {
 namespace {
 
-using scenarios::Secrecy;
+using secrets::Secrecy;
 
 constexpr size_t kShortestCredential = 3;
 constexpr size_t kShortestSecretInData = 6;
@@ -37,7 +37,7 @@ bool has_any_digit(const std::string& text) { return text.find_first_of("0123456
 bool is_recognisable(const std::string& text, Secrecy secrecy) {
   if (secrecy == Secrecy::kCredential) return text.size() >= kShortestCredential;
   return text.size() >= kDistinctiveLength || (secrecy == Secrecy::kLikely && text.size() >= kShortestSecretInData &&
-                                               has_any_digit(text) && !scenarios::is_ordinary_value(text));
+                                               has_any_digit(text) && !secrets::is_ordinary_value(text));
 }
 
 /// Whether it cannot be mistaken for a number, a time, a field's name or another ordinary part of a result.
@@ -47,25 +47,25 @@ bool differs_from_data(const std::string& text, Secrecy secrecy) {
     return text.size() >= kShortestUnnamedToken && has_any_digit(text) &&
            text.find_first_of("{[\", ") == std::string::npos;
   if (secrecy == Secrecy::kLikely)
-    return text.size() >= kDistinctiveLength && !scenarios::is_plain_word(text) &&
-           !scenarios::is_ordinary_value(text) && text.find_first_of("{[\"") == std::string::npos;
+    return text.size() >= kDistinctiveLength && !secrets::is_plain_word(text) && !secrets::is_ordinary_value(text) &&
+           text.find_first_of("{[\"") == std::string::npos;
   const bool name = text.find_first_not_of("abcdefghijklmnopqrstuvwxyz_") == std::string::npos;
   return name ? text.size() > kDistinctiveLength : text.size() >= kShortestSecretInData;
 }
 
 /// What a program may print by itself: the token of `Bearer TOKEN`, a cookie of `a=COOKIE; b=COOKIE`, the password of
 /// `USER:PASSWORD`, or the beginning of `TOKEN -Xmx1g`.
-std::vector<scenarios::Secret> pieces_of_secret(const std::string& text, Secrecy secrecy) {
+std::vector<secrets::Secret> pieces_of_secret(const std::string& text, Secrecy secrecy) {
   const std::vector<std::string> words = words_of(text, " ;,");
-  std::vector<scenarios::Secret> pieces;
-  const bool has_scheme = words.size() > 1 && scenarios::is_plain_word(words.front()) && !words[1].starts_with('-');
+  std::vector<secrets::Secret> pieces;
+  const bool has_scheme = words.size() > 1 && secrets::is_plain_word(words.front()) && !words[1].starts_with('-');
   for (size_t i = has_scheme ? 1 : 0; i < words.size(); ++i) {
     const std::string& word = words[i];
     const size_t mark = word.find_first_of("=:");
     const bool pair = mark < word.find_last_not_of('=') && !mentions(word, "://");
     const bool main = !pair && i == (has_scheme ? 1U : 0U);
     const std::string piece = pair ? word.substr(mark + 1) : word;
-    if (piece.size() < text.size() && (main || !scenarios::is_plain_word(piece)) && !word.starts_with('-'))
+    if (piece.size() < text.size() && (main || !secrets::is_plain_word(piece)) && !word.starts_with('-'))
       pieces.push_back({piece, main ? secrecy : Secrecy::kLikely});
   }
   return pieces;
@@ -87,7 +87,7 @@ std::string beginnings_of_samples(const scenarios::Node& root) {
 std::set<std::string> spellings_of_secret(const std::string& text) {
   const std::string json = escape::json(text);
   const std::string url = percent_encoded(text, "-._~");
-  std::set<std::string> spellings{text, json.substr(1, json.size() - 2), url, verify::percent_decoded(text)};
+  std::set<std::string> spellings{text, json.substr(1, json.size() - 2), url, secrets::percent_decoded(text)};
   for (const std::string& part : words_of(text, "\r\n\t"))
     if (part.size() >= kDistinctiveLength) spellings.insert(part);
   return spellings;
@@ -116,7 +116,7 @@ Secrets::Secrets(const scenarios::Scenario& scenario) {
     if (const scenarios::Node* const section = document.root.find(key))
       for (const scenarios::Node::Entry& entry : section->entries) visible += entry.key + "\n";
   for (const scenarios::SecretValue& value : scenarios::secret_values_in(document.root))
-    for (const scenarios::SecretPart& part : value.parts) add(value.text_of(part), part.secrecy, visible);
+    for (const secrets::SecretPart& part : value.parts) add(value.text_of(part), part.secrecy, visible);
   add_inherited(visible);
   // A header may repeat a value of the records, such as their tenant.
   const bool any_likely = std::ranges::count(secrets_, Secrecy::kLikely, &Secret::secrecy) != 0;
@@ -128,7 +128,7 @@ Secrets::Secrets(const scenarios::Scenario& scenario) {
   }
   // A file can change between two runs, whose results must still compare. So its secrets have no numbers, and results
   // hide only those that are certain.
-  for (const scenarios::Secret& secret : secrets_of_configuration_files(scenario, document.root))
+  for (const secrets::Secret& secret : secrets_of_configuration_files(scenario, document.root))
     add(secret.text, secret.secrecy, visible);
   for (Secret& secret : secrets_) secret.in_data &= !secret.label.empty() || secret.secrecy == Secrecy::kCredential;
   std::ranges::stable_sort(secrets_, std::greater<>(), [](const Secret& secret) { return secret.text.size(); });
@@ -140,20 +140,20 @@ void Secrets::add_inherited(const std::string& visible) {
     const size_t equals = variable.find('=');
     const std::string value(variable.substr(equals + 1));
     if (value.size() >= kDistinctiveLength && !variable.starts_with("PWD=") &&
-        scenarios::names_credential(variable.substr(0, equals)))
+        secrets::names_credential(variable.substr(0, equals)))
       add(value, Secrecy::kCredential, visible);
     else
-      for (const scenarios::SecretPart& part : scenarios::credentials_in(value))
+      for (const secrets::SecretPart& part : secrets::credentials_in(value))
         if (part.size >= kDistinctiveLength) add(value.substr(part.begin, part.size), Secrecy::kCredential, visible);
   }
 }
 
 void Secrets::add(const std::string& text, Secrecy secrecy, const std::string& visible) {
   if (!is_recognisable(text, secrecy) || text == scenarios::kHiddenValue) return;
-  for (const scenarios::SecretPart& part : scenarios::credentials_in(text))
+  for (const secrets::SecretPart& part : secrets::credentials_in(text))
     add(text.substr(part.begin, part.size), Secrecy::kCredential, visible);
   if (secrecy != Secrecy::kSetting)
-    for (const scenarios::Secret& piece : pieces_of_secret(text, secrecy)) add(piece.text, piece.secrecy, visible);
+    for (const secrets::Secret& piece : pieces_of_secret(text, secrecy)) add(piece.text, piece.secrecy, visible);
   const bool in_text = secrecy == Secrecy::kCredential || !mentions(visible, text + "\n");
   for (const std::string& spelling : spellings_of_secret(text))
     secrets_.push_back({spelling, secrecy, in_text, in_text && differs_from_data(text, secrecy)});

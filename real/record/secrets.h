@@ -4,9 +4,9 @@
 #include <string>
 #include <vector>
 
+#include "io/secrets/credentials.h"
 #include "real/record/record.h"
 #include "scenarios/scenario.h"
-#include "scenarios/text/credentials.h"
 
 namespace wavetank::real {
 
@@ -28,13 +28,13 @@ class Secrets {
  private:
   struct Secret {
     std::string text;
-    scenarios::Secrecy secrecy;
+    secrets::Secrecy secrecy;
     bool in_text = true;   ///< false: it is only the name of a topic or a service
     bool in_data = false;  ///< it cannot be mistaken for a number, a field's name or another ordinary part of a result
     std::string label = {};  ///< within its mask
   };
 
-  void add(const std::string& text, scenarios::Secrecy secrecy, const std::string& visible);
+  void add(const std::string& text, secrets::Secrecy secrecy, const std::string& visible);
   void add_inherited(const std::string& visible);
   void mask(std::string& bytes) const;
 

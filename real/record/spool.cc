@@ -8,8 +8,8 @@
 #include <array>
 #include <filesystem>
 
+#include "io/records/descriptor.h"
 #include "real/record/file.h"
-#include "verify/sources/descriptor.h"
 
 namespace wavetank::real {
 namespace {
@@ -23,7 +23,7 @@ struct SpoolHeader {
 
 Result<Spool> Spool::create() {
   std::error_code ignored;
-  Result<io::Descriptor> file = verify::temporary_file(std::filesystem::temp_directory_path(ignored));
+  Result<io::Descriptor> file = records::temporary_file(std::filesystem::temp_directory_path(ignored));
   if (!file) return tl::unexpected(file.error());
   ::fcntl(file->number(), F_SETFL, O_APPEND);
   Spool spool;

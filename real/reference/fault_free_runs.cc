@@ -9,10 +9,10 @@
 
 #include "env/text.h"
 #include "real/application/pace.h"
-#include "real/job/experiment.h"
 #include "real/record/flow.h"
 #include "real/reference/renewal.h"
 #include "real/reference/runtime.h"
+#include "real/run/model_jobs.h"
 #include "real/search/enough_input.h"
 #include "scenarios/suite/verdict.h"
 #include "scenarios/text/name.h"
@@ -122,7 +122,7 @@ class FaultFreeRuns {
       return {};
     if (!unreadable.empty()) return make_error(ErrorCode::kInputOutput, unreadable);
     if (spec() == nullptr)
-      outcome_.learning = Learning{strict_in_all(*job_experiment(batch.scenario), records_)};
+      outcome_.learning = Learning{strict_in_all(*model_jobs().experiment(batch.scenario), records_)};
     else if (kept_)
       renew(batch.scenario);
     else

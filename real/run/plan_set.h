@@ -11,13 +11,13 @@
 #include <vector>
 
 #include "faults/injector.h"
-#include "systems/pipeline/pace_spec.h"
+#include "scenarios/pace_spec.h"
 
 namespace wavetank::real {
 
 struct RunPlan {
   faults::FaultPlan faults;
-  pipeline::PaceSpec pace = {};  ///< all plans of a run have the same `speed` and `commit_period`
+  scenarios::PaceSpec pace = {};  ///< all plans of a run have the same `speed` and `commit_period`
 };
 
 /// Numbers of plans, ascending.

@@ -3,14 +3,14 @@
 
 #include <string>
 
+#include "scenarios/pace_spec.h"
 #include "scenarios/scenario.h"
-#include "systems/pipeline/pace_spec.h"
 
 namespace wavetank::real {
 
 // Each kind of scenario supplies its own; see real/adapters.
-pipeline::PaceSpec& pace_of(scenarios::Scenario& scenario);
-const pipeline::PaceSpec& pace_of(const scenarios::Scenario& scenario);
+scenarios::PaceSpec& pace_of(scenarios::Scenario& scenario);
+const scenarios::PaceSpec& pace_of(const scenarios::Scenario& scenario);
 /// "auto", "wall" or "virtual"; also "auto" for a scenario that cannot run on real processes.
 std::string time_key_of(const scenarios::Scenario& scenario);
 

@@ -12,7 +12,7 @@
 #include "real/record/node_kind.h"
 #include "real/world/broker.h"
 #include "real/world/processes.h"
-#include "systems/pipeline/pace_spec.h"
+#include "scenarios/pace_spec.h"
 #include "wavetank/roster.h"
 
 namespace wavetank::real {
@@ -97,7 +97,7 @@ struct Setup {
   /// For a minimal environment: moves an engine's folders, and returns the variables by which it then finds them.
   std::function<std::vector<std::string>(const MoveFolder&)> move_engine = {};
   std::string date = {};  ///< the first day of virtual time, as "2027-01-15"; "": the default
-  pipeline::PaceSpec pace = {};
+  scenarios::PaceSpec pace = {};
   bool generated_input = false;  ///< it has no end that a verdict would have to wait for
 
   void drop_other_headers(StoredRecord& result) const {

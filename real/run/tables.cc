@@ -5,7 +5,7 @@
 #include <array>
 
 #include "env/text.h"
-#include "verify/sources/database.h"
+#include "io/records/database.h"
 
 namespace wavetank::real {
 namespace {
@@ -14,12 +14,10 @@ namespace {
 constexpr int kFinalReadingAttempts = 3;
 
 Result<std::string> query_text(const std::string& location, const std::string& query) {
-  verify::Control control;
-  const verify::Address address{location, query};
-  const verify::Options options;
-  const Result<event_files::StreamPointer> rows = verify::is_postgres_address(location)
-                                                      ? verify::query_postgres(address, options, control)
-                                                      : verify::query_sqlite(address, options, control);
+  records::Control control;
+  const Result<records::StreamPointer> rows = records::is_postgres_address(location)
+                                                  ? records::query_postgres({location, query}, control)
+                                                  : records::query_sqlite({location, query}, control);
   if (!rows) return tl::unexpected(rows.error());
   std::string text;
   for (std::array<char, 1 << 14> buffer{};;) {
@@ -41,7 +39,7 @@ RowReader blocking_reader(Site& site, std::function<TableRows()> read) {
 
 RowReader query_reader(Site& site, const std::string& location, const std::string& query) {
   const std::string full =
-      verify::is_postgres_address(location) ? location : (site.shared_folder() / location).string();
+      records::is_postgres_address(location) ? location : (site.shared_folder() / location).string();
   return blocking_reader(site, [full, query] { return query_text(full, query).map(lines_of); });
 }
 

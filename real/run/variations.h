@@ -35,7 +35,6 @@ class Variations {
   }
 };
 
-const Variations& job_variations();
 const Variations& application_variations();
 
 }  // namespace wavetank::real

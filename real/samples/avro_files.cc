@@ -11,8 +11,8 @@
 #include "env/escape.h"
 #include "env/limits.h"
 #include "env/text.h"
-#include "verify/sources/avro_decoder.h"
-#include "verify/sources/avro_schema.h"
+#include "io/records/avro_schema.h"
+#include "io/records/avro_schema_file.h"
 
 namespace wavetank::real {
 namespace {
@@ -31,7 +31,7 @@ tl::unexpected<scenarios::Problem> avro_file_problem(const std::string& path, st
 }
 
 tl::expected<AvroFile, scenarios::Problem> read_avro_file(const std::string& role, const std::string& path) {
-  Result<std::string> text = verify::read_schema_file(role, path);
+  Result<std::string> text = records::read_schema_file(role, path);
   if (!text) return avro_file_problem(path, text.error().message);
   AvroFile file{path, std::move(*text)};
   bool too_deep = false;
@@ -179,7 +179,7 @@ tl::expected<std::string, scenarios::Problem> read_avro_files(const std::string&
       return avro_file_problem(main->path, "the Avro schema is nested too deeply");
     main->text = main->json.dump();
   }
-  const auto parsed = verify::AvroSchema::parse({main->text});
+  const auto parsed = records::AvroSchema::parse({main->text});
   if (parsed) return std::move(main->text);
   return defined ? avro_file_problem(main->path, parsed.error().message) : tl::unexpected(defined.error());
 }

@@ -110,7 +110,7 @@ RecordDecoder::RecordDecoder(const std::vector<const Stream*>& examples, const R
   const auto schema = std::ranges::find(header.schemas, examples.front()->name, &TopicSchema::topic);
   if (schema == header.schemas.end())
     protobuf_ = holds_protobuf(examples);
-  else if (auto parsed = verify::AvroSchema::parse({schema->text}))
+  else if (auto parsed = records::AvroSchema::parse({schema->text}))
     avro_ = std::move(*parsed);
 }
 

@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
+#include "io/records/avro_schema.h"
 #include "real/record/record.h"
 #include "real/samples/fields.h"
-#include "verify/sources/avro_schema.h"
 
 namespace wavetank::real {
 
@@ -28,7 +28,7 @@ class RecordDecoder {
   Fields decode_value(std::string_view value) const;
 
   Stream::Kind kind_;
-  std::shared_ptr<verify::AvroSchema> avro_;
+  std::shared_ptr<records::AvroSchema> avro_;
   bool protobuf_ = false;
 };
 

@@ -8,11 +8,11 @@
 #include <nlohmann/json.hpp>
 #include <vector>
 
-#include "oracle/events/csv_records.h"
-#include "oracle/events/json_text.h"
+#include "io/records/avro_schema.h"
+#include "io/records/text/csv_records.h"
+#include "io/records/text/json_text.h"
 #include "real/samples/fields.h"
 #include "real/samples/schema_registry.h"
-#include "verify/sources/avro_schema.h"
 
 namespace wavetank::real {
 namespace {
@@ -33,7 +33,7 @@ template <class Visit>
 void visit_json_scalars(std::string_view json, const Visit& visit) {
   std::string path;
   std::vector<size_t> parents;  // the length of the path of each open object
-  while (!(json = event_files::skip_json_blanks(json)).empty()) {
+  while (!(json = records::skip_json_blanks(json)).empty()) {
     if (json.front() == '{') parents.push_back(path.size());
     if (json.front() == '}' && !parents.empty()) {
       path.resize(parents.back());
@@ -43,10 +43,10 @@ void visit_json_scalars(std::string_view json, const Visit& visit) {
       json.remove_prefix(1);
       continue;
     }
-    const size_t length = event_files::json_length(json);
+    const size_t length = records::json_length(json);
     if (length == std::string_view::npos) return;
     const std::string_view token = json.substr(0, length);
-    json = event_files::skip_json_blanks(json.substr(length));
+    json = records::skip_json_blanks(json.substr(length));
     if (json.starts_with(':') && !parents.empty()) {
       path.resize(parents.back());
       path += (path.empty() ? "" : ".") + place_of_token(token, token).text;
@@ -60,11 +60,11 @@ void visit_json_scalars(std::string_view json, const Visit& visit) {
 
 void FieldPlace::replace(std::string& record, std::string_view value) const {
   if (syntax == Syntax::kAvroString) {
-    record.replace(begin, size, verify::encode_avro_long(std::ssize(value)).append(value));
+    record.replace(begin, size, records::encode_avro_long(std::ssize(value)).append(value));
     return;
   }
   if (syntax == Syntax::kAvroInteger) {
-    record.replace(begin, size, verify::encode_avro_long(std::strtoll(std::string(value).c_str(), nullptr, 10)));
+    record.replace(begin, size, records::encode_avro_long(std::strtoll(std::string(value).c_str(), nullptr, 10)));
     return;
   }
   const bool json = syntax == Syntax::kJsonString;
@@ -82,10 +82,10 @@ void FieldPlace::replace(std::string& record, std::string_view value) const {
 
 std::string_view json_of_record(std::string_view record) {
   if (record.starts_with('\0') && record.size() > kRegistryPrefix) record.remove_prefix(kRegistryPrefix);
-  record = event_files::skip_json_blanks(record);
+  record = records::skip_json_blanks(record);
   if (!record.starts_with('{') && !record.starts_with('[')) return {};
-  const size_t length = event_files::json_length(record);
-  const bool whole = length != std::string_view::npos && event_files::skip_json_blanks(record.substr(length)).empty();
+  const size_t length = records::json_length(record);
+  const bool whole = length != std::string_view::npos && records::skip_json_blanks(record.substr(length)).empty();
   return whole ? record : std::string_view();
 }
 
@@ -99,19 +99,19 @@ std::optional<FieldPlace> find_json_field(std::string_view record, std::string_v
 }
 
 std::optional<FieldPlace> find_cell(std::string_view record, char separator, size_t column) {
-  event_files::CsvRow row;
-  event_files::split_row(record, true, separator, row);
+  records::CsvRow row;
+  records::split_row(record, true, separator, row);
   // Text that is not CSV, such as a line of a web server's log, is split without regard to its quotes.
   for (size_t begin = 0, end = 0; !row.problem.empty() && begin <= record.size(); begin = end + 1) {
     end = std::min(record.find(separator, begin), record.size());
     row.cells.push_back({record.substr(begin, end - begin)});
   }
   if (column >= row.cells.size() || row.cells[column].text.empty()) return std::nullopt;
-  const event_files::CsvCell& cell = row.cells[column];
+  const records::CsvCell& cell = row.cells[column];
   FieldPlace place{static_cast<size_t>(cell.text.data() - record.data()), cell.text.size(), std::string(cell.text),
                    cell.quoted ? FieldPlace::Syntax::kQuotedCell : FieldPlace::Syntax::kPlain};
   if (cell.escape != 0) {
-    event_files::unescape(cell, place.text);
+    records::unescape(cell, place.text);
     place.escape = cell.escape;
   }
   return place;
@@ -126,8 +126,8 @@ bool has_empty_json_field(std::string_view record, std::string_view path) {
 }
 
 bool has_empty_cell(std::string_view record, char separator, size_t column) {
-  event_files::CsvRow row;
-  event_files::split_row(record, true, separator, row);
+  records::CsvRow row;
+  records::split_row(record, true, separator, row);
   return column < row.cells.size() && row.cells[column].text.empty();
 }
 
@@ -143,7 +143,7 @@ bool is_value_and_no_name(const std::string& cell, const std::string& below) {
 }
 
 FieldPlace id_in_key(std::string_view key) {
-  const bool quoted = key.starts_with('"') && event_files::json_length(key) == key.size();
+  const bool quoted = key.starts_with('"') && records::json_length(key) == key.size();
   std::string_view last;
   visit_json_scalars(quoted ? key : json_of_record(key), [&](const std::string& path, std::string_view token) {
     if (quoted || !path.empty()) last = token;

@@ -10,10 +10,10 @@
 #include <vector>
 
 #include "env/escape.h"
-#include "oracle/events/csv_records.h"
+#include "io/records/base64.h"
+#include "io/records/json_tree.h"
+#include "io/records/text/csv_records.h"
 #include "real/kafka/wire.h"
-#include "verify/sources/base64.h"
-#include "verify/sources/json_tree.h"
 
 namespace wavetank::real {
 namespace {
@@ -25,13 +25,13 @@ std::string member_path(const std::string& parent, std::string_view name) {
 }
 
 /// Jackson writes a time as [2026, 12, 30, 9, 5], without trailing zeros. "" for any other list.
-std::string time_in_list(const verify::JsonNode& list) {
+std::string time_in_list(const records::JsonNode& list) {
   constexpr std::array<int, 7> kLeast{1970, 1, 1};
   constexpr std::array<int, 7> kMost{2100, 12, 31, 23, 59, 59, 999'999'999};
   std::array<int, 7> parts{};
   size_t count = 0;
-  for (const verify::JsonNode& item : list) {
-    if (count == parts.size() || item.kind != verify::JsonNode::Kind::kLiteral || item.text.size() > 9 ||
+  for (const records::JsonNode& item : list) {
+    if (count == parts.size() || item.kind != records::JsonNode::Kind::kLiteral || item.text.size() > 9 ||
         item.text.find_first_not_of("0123456789") != std::string_view::npos)
       return {};
     parts[count] = std::stoi(std::string(item.text));
@@ -52,8 +52,8 @@ class JsonFlattener {
     const size_t first = text.find_first_not_of(" \t\r\n");
     if (first == std::string_view::npos || (text[first] != '{' && text[first] != '[') || layers_ == kMostJsonLayers)
       return false;
-    verify::JsonTree tree;
-    const verify::JsonNode* const root = tree.parse(text);
+    records::JsonTree tree;
+    const records::JsonNode* const root = tree.parse(text);
     if (root == nullptr || (layers_ > 0 && root->nodes == 1)) return false;
     ++layers_;
     add(*root, path);
@@ -62,8 +62,8 @@ class JsonFlattener {
   }
 
  private:
-  void add(const verify::JsonNode& node, const std::string& path) {
-    using Kind = verify::JsonNode::Kind;
+  void add(const records::JsonNode& node, const std::string& path) {
+    using Kind = records::JsonNode::Kind;
     if (node.kind == Kind::kString) {
       if (!add_text(node.text, path)) put(path, node.text, FieldValue::Type::kText);
     } else if (node.nodes == 1) {
@@ -72,12 +72,12 @@ class JsonFlattener {
                 : node.kind == Kind::kArray ? "[]"
                                             : "{}");
     } else if (node.kind == Kind::kObject) {
-      for (const verify::JsonNode& member : node) add(member, member_path(path, member.name));
+      for (const records::JsonNode& member : node) add(member, member_path(path, member.name));
     } else if (const std::string time = path.empty() ? "" : time_in_list(node); !time.empty()) {
       put(path, time);
     } else {
       size_t index = 0;
-      for (const verify::JsonNode& item : node) add(item, fmt::format("{}[{}]", path, index++));
+      for (const records::JsonNode& item : node) add(item, fmt::format("{}[{}]", path, index++));
     }
   }
 
@@ -107,13 +107,13 @@ Fields take_line_fields(std::string_view& text) {
   const std::string_view line = text.substr(0, text.find('\n'));
   size_t size = line.size() + 1;
   Fields fields;
-  event_files::CsvRow row;
-  if (!JsonFlattener(fields).add_text(line, "") && event_files::split_row(text, true, column_separator(line), row) &&
+  records::CsvRow row;
+  if (!JsonFlattener(fields).add_text(line, "") && records::split_row(text, true, column_separator(line), row) &&
       row.cells.size() > 1) {
     size = row.bytes;
-    for (const event_files::CsvCell& cell : row.cells) {
+    for (const records::CsvCell& cell : row.cells) {
       std::string value(cell.escape == 0 ? cell.text : "");
-      if (cell.escape != 0) event_files::unescape(cell, value);
+      if (cell.escape != 0) records::unescape(cell, value);
       fields.emplace(std::to_string(fields.size() + 1), FieldValue{std::move(value)});
     }
   }
@@ -140,7 +140,7 @@ bool is_printable(std::string_view bytes) {
 FieldValue scalar_value(std::string_view bytes) {
   if (is_printable(bytes)) return {std::string(bytes)};
   if (bytes.size() == 4 || bytes.size() == 8) return {std::to_string(big_endian(bytes)), FieldValue::Type::kLiteral};
-  return {"base64:" + verify::encode_base64(bytes), FieldValue::Type::kBytes};
+  return {"base64:" + records::encode_base64(bytes), FieldValue::Type::kBytes};
 }
 
 Fields split_value(std::string_view value) {
@@ -186,7 +186,7 @@ bool has_word(std::string_view name, std::string_view words) {
       if (!word.empty() && list.find(' ' + word + ' ') != std::string::npos) return true;
       word.clear();
     }
-    if (std::isalpha(c) != 0) word += event_files::lower_case(each);
+    if (std::isalpha(c) != 0) word += records::lower_case(each);
     after_lower = std::islower(c) != 0;
   }
   return false;

@@ -5,15 +5,15 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
-#include "oracle/events/json_text.h"
-#include "oracle/events/text.h"
+#include "io/records/json_splitter.h"
+#include "io/records/text/json_text.h"
+#include "io/records/text/text.h"
 #include "real/samples/field_text.h"
-#include "verify/sources/json_splitter.h"
 
 namespace wavetank::real {
 
 tl::expected<std::vector<JsonRecord>, scenarios::Problem> split_json_records(std::string_view text, size_t most) {
-  event_files::Text split(verify::split_json(event_files::memory_stream(text)), {});
+  records::Text split(records::split_json(records::memory_stream(text)), {});
   std::string flat(text);
   std::ranges::replace_if(
       flat, [](char c) { return c == '\n' || c == '\r'; }, ' ');
@@ -39,8 +39,8 @@ tl::expected<std::vector<JsonRecord>, scenarios::Problem> split_json_records(std
 
 std::string without_json_blanks(std::string_view json) {
   std::string compact;
-  while (!(json = event_files::skip_json_blanks(json)).empty()) {
-    const std::string_view token = json.substr(0, json.front() == '"' ? event_files::json_length(json) : 1);
+  while (!(json = records::skip_json_blanks(json)).empty()) {
+    const std::string_view token = json.substr(0, json.front() == '"' ? records::json_length(json) : 1);
     compact += token;
     json.remove_prefix(token.size());
   }

@@ -12,7 +12,7 @@ tl::expected<SampleAvro, scenarios::Problem> SampleAvro::read(const InputSpec& i
   SampleAvro avro;
   avro.registry_ = std::move(*registry);
   for (const TopicSchema& schema : *schemas) {
-    avro.topic_schema_ = verify::AvroSchema::parse({schema.text}).value_or(nullptr);
+    avro.topic_schema_ = records::AvroSchema::parse({schema.text}).value_or(nullptr);
     if (input.built_in_registry) avro.own_id_ = avro.registry_.add_avro(input.name + "-value", schema.text);
   }
   return avro;
@@ -24,7 +24,7 @@ void SampleAvro::choose_decimal_notation(const std::vector<SavedRecord>& records
   for (const SavedRecord& each : records)
     for (std::string& text : topic_schema_->decimal_strings(each.record.value.value_or("")))
       strings.push_back(std::move(text));
-  notation_ = verify::notation_of_decimals(strings);
+  notation_ = records::notation_of_decimals(strings);
 }
 
 Result<void> SampleAvro::encode(std::string& value) const {
@@ -36,10 +36,10 @@ Result<void> SampleAvro::encode(std::string& value) const {
   });
 }
 
-verify::AvroSchema* SampleAvro::open(std::string_view& bytes, bool key) {
+records::AvroSchema* SampleAvro::open(std::string_view& bytes, bool key) {
   const uint32_t id = schema_id_in(bytes);
   if (registry_.knows(id) && !by_id_.contains(id)) by_id_[id] = registry_.avro(id);
-  verify::AvroSchema* const schema = registry_.knows(id) ? by_id_[id].get() : key ? nullptr : topic_schema_.get();
+  records::AvroSchema* const schema = registry_.knows(id) ? by_id_[id].get() : key ? nullptr : topic_schema_.get();
   if (schema == nullptr) return nullptr;
   if (id == 0 || !schema->decode(bytes.substr(kRegistryPrefix), json_))
     return schema->decode(bytes, json_) ? schema : nullptr;
@@ -53,8 +53,8 @@ std::optional<std::string> SampleAvro::decode(std::string_view value) {
 
 std::optional<FieldPlace> SampleAvro::find(std::string_view bytes, std::string_view path, bool key) {
   std::string_view datum = bytes;
-  const verify::AvroSchema* const schema = open(datum, key);
-  const std::optional<verify::AvroField> field = schema != nullptr ? schema->find(datum, path) : std::nullopt;
+  const records::AvroSchema* const schema = open(datum, key);
+  const std::optional<records::AvroField> field = schema != nullptr ? schema->find(datum, path) : std::nullopt;
   if (!field || field->text.empty()) return std::nullopt;
   return FieldPlace{static_cast<size_t>(field->bytes.data() - bytes.data()), field->bytes.size(), field->text,
                     field->integer ? FieldPlace::Syntax::kAvroInteger : FieldPlace::Syntax::kAvroString};

@@ -26,13 +26,13 @@ class SampleAvro {
 
  private:
   /// Removes the registry's prefix from `bytes`. Null if no schema fits.
-  verify::AvroSchema* open(std::string_view& bytes, bool key);
+  records::AvroSchema* open(std::string_view& bytes, bool key);
 
   SchemaRegistry registry_;
-  std::shared_ptr<verify::AvroSchema> topic_schema_;
+  std::shared_ptr<records::AvroSchema> topic_schema_;
   uint32_t own_id_ = 0;  // not 0: JSON is encoded
-  verify::DecimalNotation notation_ = verify::DecimalNotation::kNumber;
-  std::map<uint32_t, std::shared_ptr<verify::AvroSchema>> by_id_;
+  records::DecimalNotation notation_ = records::DecimalNotation::kNumber;
+  std::map<uint32_t, std::shared_ptr<records::AvroSchema>> by_id_;
   std::string json_;  // of the latest open()
 };
 

@@ -9,8 +9,8 @@
 #include "env/counted.h"
 #include "env/escape.h"
 #include "env/text.h"
-#include "oracle/events/json_text.h"
-#include "verify/sources/json_tree.h"
+#include "io/records/json_tree.h"
+#include "io/records/text/json_text.h"
 
 namespace wavetank::real {
 namespace {
@@ -32,7 +32,7 @@ std::vector<TextValue> text_values_of(const OriginalSample& sample) {
   std::vector<TextValue> values;
   for (size_t i = 0; i < std::min<uint64_t>(sample.records.size(), sample.sent_records()); ++i)
     if (const auto& value = sample.records[i].record.value; value && !has_control_bytes(*value))
-      values.push_back({event_files::skip_json_blanks(*value), sample.records[i].line});
+      values.push_back({records::skip_json_blanks(*value), sample.records[i].line});
   return values;
 }
 
@@ -52,7 +52,7 @@ MaybeDoubt doubt_about_keys(const std::vector<TextValue>& values) {
 }
 
 MaybeDoubt doubt_about_fragments(const std::vector<TextValue>& values) {
-  verify::JsonTree tree;
+  records::JsonTree tree;
   std::vector<const TextValue*> others;
   bool begins_like_json = false;
   for (const TextValue& value : values) {
@@ -92,13 +92,13 @@ MaybeDoubt doubt_about_envelopes(const std::vector<TextValue>& values) {
 /// The response of an API, such as {"data": […]}.
 MaybeDoubt doubt_about_wrapper(const OriginalSample& sample, const TextValue& only) {
   if (sample.records.size() > 1 || sample.partial) return std::nullopt;
-  verify::JsonTree tree;
-  const verify::JsonNode* const root = tree.parse(only.text);
+  records::JsonTree tree;
+  const records::JsonNode* const root = tree.parse(only.text);
   for (size_t i = 1; root != nullptr && i < root->nodes; ++i) {
-    const verify::JsonNode& list = root[i];
+    const records::JsonNode& list = root[i];
     size_t objects = 0;
-    for (const verify::JsonNode& item : list) objects += item.kind == verify::JsonNode::Kind::kObject ? 1 : 0;
-    if (list.kind == verify::JsonNode::Kind::kArray && objects > 1 && 2 * list.nodes > root->nodes)
+    for (const records::JsonNode& item : list) objects += item.kind == records::JsonNode::Kind::kObject ? 1 : 0;
+    if (list.kind == records::JsonNode::Kind::kArray && objects > 1 && 2 * list.nodes > root->nodes)
       return SampleDoubt{only.line,
                          fmt::format("the file is sent as one record, which has {} objects in `{}`", objects,
                                      escape::excerpt(list.name)),

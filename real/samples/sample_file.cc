@@ -8,13 +8,13 @@
 #include <nlohmann/json.hpp>
 
 #include "env/limits.h"
-#include "oracle/events/columns.h"
-#include "oracle/events/csv_records.h"
-#include "oracle/events/json_text.h"
+#include "io/records/json_comments.h"
+#include "io/records/json_splitter.h"
+#include "io/records/messages.h"
+#include "io/records/text/columns.h"
+#include "io/records/text/csv_records.h"
+#include "io/records/text/json_text.h"
 #include "real/samples/json_records.h"
-#include "verify/sources/json_comments.h"
-#include "verify/sources/json_splitter.h"
-#include "verify/sources/messages.h"
 
 namespace wavetank::real {
 namespace {
@@ -23,14 +23,14 @@ using SavedRecords = tl::expected<std::vector<SavedRecord>, scenarios::Problem>;
 
 constexpr const char* kSendLinesHint = "to send each line as it is, set `format: lines` or pass --input-format lines";
 
-Result<SampleText> read_text_stream(event_files::StreamPointer stream, size_t enough) {
-  event_files::Buffer buffer(std::move(stream));
+Result<SampleText> read_text_stream(records::StreamPointer stream, size_t enough) {
+  records::Buffer buffer(std::move(stream));
   SampleText text;
   for (; !buffer.complete() && text.bytes.size() <= enough; buffer.consume(buffer.data().size())) {
     if (const Result<void> filled = buffer.fill(); !filled) return tl::unexpected(filled.error());
     if (text.bytes.size() + buffer.data().size() > limits::kEventPipeBytes)
-      return event_files::invalid("the file is larger than 1 GiB, which is the limit",
-                                  "set `records`, so that only its beginning is read");
+      return records::invalid("the file is larger than 1 GiB, which is the limit",
+                              "set `records`, so that only its beginning is read");
     text.bytes += buffer.data();
   }
   text.partial = !buffer.complete();
@@ -49,8 +49,8 @@ void remove_code_fences(std::string& text) {
   text.erase(0, text.find_first_of("\r\n"));
 }
 
-event_files::Text buffered_text(std::string_view text, event_files::ReaderOptions options = {}) {
-  event_files::Text buffered(event_files::memory_stream(text), std::move(options));
+records::Text buffered_text(std::string_view text, records::ReaderOptions options = {}) {
+  records::Text buffered(records::memory_stream(text), std::move(options));
   std::ignore = buffered.buffer.fill();  // memory can always be read
   return buffered;
 }
@@ -67,15 +67,15 @@ std::vector<SampleLine> sample_lines(std::string_view text, bool keep_spaces = f
     std::string_view line = text.substr(0, text.find(end));
     text.remove_prefix(std::min(line.size() + 1, text.size()));
     while (line.ends_with('\r')) line.remove_suffix(1);
-    if (line.starts_with(event_files::kByteOrderMark)) line.remove_prefix(event_files::kByteOrderMark.size());
-    if (!(keep_spaces ? line : event_files::strip(line)).empty()) lines.push_back({line, number});
+    if (line.starts_with(records::kByteOrderMark)) line.remove_prefix(records::kByteOrderMark.size());
+    if (!(keep_spaces ? line : records::strip(line)).empty()) lines.push_back({line, number});
   }
   return lines;
 }
 
 /// The records themselves may be lines of a log, so only Kafka's own log lines count.
 bool is_status_line(const SampleLine& line) {
-  return verify::is_tool_message(line.text) &&
+  return records::is_tool_message(line.text) &&
          (!line.text.starts_with('[') || line.text.find("kafka.") != std::string_view::npos);
 }
 
@@ -99,18 +99,18 @@ std::vector<SavedRecord> records_of_lines(const std::vector<SampleLine>& lines, 
 bool is_json_document(std::string_view text) {
   const std::vector<SampleLine> lines = sample_lines(text);
   if (lines.empty()) return false;
-  const std::string_view first = event_files::strip(lines.front().text);
+  const std::string_view first = records::strip(lines.front().text);
   if (lines.size() > 1 && first.starts_with('[') && !json_of_record(first).empty()) return false;
-  if (first == "[" || verify::needs_splitting(text)) return true;
+  if (first == "[" || records::needs_splitting(text)) return true;
   // An object may break its lines anywhere. A cut line followed by whole ones is no valid object.
-  const std::string_view start = event_files::skip_json_blanks(text);
-  const size_t length = event_files::json_length(start);
+  const std::string_view start = records::skip_json_blanks(text);
+  const size_t length = records::json_length(start);
   return first.starts_with('{') && length != std::string_view::npos && length > first.size() &&
          !parse_binary_json(start.substr(0, length)).is_discarded();
 }
 
 SavedRecords records_of_json(const InputSpec& input, std::string_view text, size_t most) {
-  auto split = split_json_records(verify::without_json_comments(text), most);
+  auto split = split_json_records(records::without_json_comments(text), most);
   if (!split) return sample_problem(input, split.error().line, split.error().message, kSendLinesHint);
   std::vector<SavedRecord> records;
   records.reserve(split->size());
@@ -123,8 +123,8 @@ std::string_view envelope_format(std::string_view json) {
   const nlohmann::json envelope = parse_binary_json(json);
   if (!envelope.contains("topic") || !envelope.contains("partition") || !envelope.contains("offset")) return "";
   if (envelope.contains("payload")) return "kcat";
-  event_files::Text text = buffered_text(json);
-  return verify::json_dump(text) ? "rpk" : "";
+  records::Text text = buffered_text(json);
+  return records::json_dump(text) ? "rpk" : "";
 }
 
 /// Throws if a member has another type than the tool writes.
@@ -214,11 +214,11 @@ void add_printed_headers(std::string_view text, InputRecord& record) {
 }
 
 SavedRecords records_of_console(const InputSpec& input, std::string_view text, size_t most) {
-  event_files::Text buffered = buffered_text(text);
-  const std::unique_ptr<verify::Messages> dump = verify::console_dump(buffered);
+  records::Text buffered = buffered_text(text);
+  const std::unique_ptr<records::Messages> dump = records::console_dump(buffered);
   if (!dump) return records_of_plain_console(text, most);
   std::vector<SavedRecord> records;
-  for (verify::KafkaRecord read; records.size() < most;) {
+  for (records::KafkaRecord read; records.size() < most;) {
     const Result<bool> more = dump->next(read);
     const auto line = static_cast<int>(read.line);
     if (!more || !read.problem.empty())
@@ -235,32 +235,32 @@ SavedRecords records_of_console(const InputSpec& input, std::string_view text, s
 }
 
 /// Selects the columns that the input names, and accepts a header that lacks them.
-event_files::ReaderOptions named_columns_of(const InputSpec& input) {
-  event_files::ReaderOptions options;
+records::ReaderOptions named_columns_of(const InputSpec& input) {
+  records::ReaderOptions options;
   for (const std::string& field : {input.unique, input.key, input.event_time})
-    if (!field.empty() && field != kUniqueKey && !event_files::plain_integer(field)) options.fields.push_back(field);
+    if (!field.empty() && field != kUniqueKey && !records::plain_integer(field)) options.fields.push_back(field);
   options.optional.assign(options.fields.size(), true);
   return options;
 }
 
 /// If two separators fit equally well, the commas are taken for decimal marks.
-Result<event_files::CsvLayout> layout_of_sample(event_files::Text& text) {
+Result<records::CsvLayout> layout_of_sample(records::Text& text) {
   text.info.found.resize(text.options.fields.size());
-  Result<event_files::CsvLayout> layout = event_files::read_csv_layout(text);
+  Result<records::CsvLayout> layout = records::read_csv_layout(text);
   const size_t other = text.buffer.data().find_first_of("\t;|");
   if (layout || other == std::string_view::npos) return layout;
   const char separator = text.buffer.data()[other];
   text.options.separator = separator == '\t' ? "tab" : separator == ';' ? "semicolon" : "bar";
-  return event_files::read_csv_layout(text);
+  return records::read_csv_layout(text);
 }
 
 /// Prose has commas too, so a header needs evidence: a field's name, the file's ending, or digits only below it.
 bool has_csv_header(const InputSpec& input, std::string_view text) {
-  event_files::Text named = buffered_text(text, named_columns_of(input));
-  const Result<event_files::CsvLayout> layout = layout_of_sample(named);
+  records::Text named = buffered_text(text, named_columns_of(input));
+  const Result<records::CsvLayout> layout = layout_of_sample(named);
   if (!layout || sample_lines(named.buffer.data()).empty()) return false;
   if (std::count(named.info.found.begin(), named.info.found.end(), true) > 0) return true;
-  event_files::Text numbered = buffered_text(text, {.fields = {"1"}, .keep_possible_header = true});
+  records::Text numbered = buffered_text(text, {.fields = {"1"}, .keep_possible_header = true});
   if (!layout_of_sample(numbered) || numbered.info.possible_header == 0) return false;
   const std::string_view below = sample_lines(named.buffer.data()).front().text;
   const bool digits = std::ranges::any_of(below, is_digit);
@@ -270,8 +270,8 @@ bool has_csv_header(const InputSpec& input, std::string_view text) {
 }
 
 SavedRecords records_of_csv(const InputSpec& input, std::string_view text, SampleFile& file, size_t most) {
-  event_files::Text buffered = buffered_text(text, named_columns_of(input));
-  const Result<event_files::CsvLayout> layout = layout_of_sample(buffered);
+  records::Text buffered = buffered_text(text, named_columns_of(input));
+  const Result<records::CsvLayout> layout = layout_of_sample(buffered);
   if (!layout)
     return sample_problem(
         input, 0, layout.error().code == ErrorCode::kNotFound ? "the file has no header" : layout.error().message,
@@ -281,12 +281,12 @@ SavedRecords records_of_csv(const InputSpec& input, std::string_view text, Sampl
   for (size_t i = 0; i < layout->columns.size(); ++i) file.columns[buffered.options.fields[i]] = layout->columns[i];
   text.remove_prefix(buffered.info.bytes);
   std::vector<SavedRecord> records;
-  event_files::CsvRow row;
+  records::CsvRow row;
   for (auto line = static_cast<int>(buffered.line); !text.empty() && records.size() < most;
        line += static_cast<int>(row.lines)) {
-    event_files::split_row(text, true, file.separator, row);
+    records::split_row(text, true, file.separator, row);
     if (!row.problem.empty()) return sample_problem(input, line, row.problem, kSendLinesHint);
-    if (!row.blank() && !std::ranges::equal(row.cells, file.header, {}, &event_files::CsvCell::text))
+    if (!row.blank() && !std::ranges::equal(row.cells, file.header, {}, &records::CsvCell::text))
       records.push_back(
           {{.value = std::string(text.substr(0, text.find_last_not_of("\r\n", row.bytes - 1) + 1))}, line});
     text.remove_prefix(row.bytes);
@@ -300,8 +300,8 @@ char separator_of_values(const std::vector<SavedRecord>& records) {
   std::string values;
   for (size_t i = 0; i < std::min(records.size(), kExamined); ++i)
     values += records[i].record.value.value_or("") + '\n';
-  event_files::Text text = buffered_text(values, {.header = "none"});
-  const Result<event_files::CsvLayout> layout = layout_of_sample(text);
+  records::Text text = buffered_text(values, {.header = "none"});
+  const Result<records::CsvLayout> layout = layout_of_sample(text);
   return layout && layout->width > 1 ? layout->separator : ' ';
 }
 
@@ -318,7 +318,7 @@ std::optional<FieldPlace> SampleFile::find(std::string_view value, const std::st
   if (!json_of_record(value).empty()) return find_json_field(value, field);
   // A line without a separator is its only column, and also goes by the name `value`.
   const bool whole = field == "value" && value.find(separator) == std::string_view::npos;
-  const uint64_t number = whole ? 1 : event_files::plain_integer(field).value_or(0);
+  const uint64_t number = whole ? 1 : records::plain_integer(field).value_or(0);
   return number == 0 || has_control_bytes(value) ? std::nullopt : find_cell(value, separator, number - 1);
 }
 
@@ -326,7 +326,7 @@ bool SampleFile::has_empty(std::string_view value, const std::string& field) con
   const auto named = columns.find(field);
   if (named != columns.end()) return has_empty_cell(value, separator, named->second);
   if (!json_of_record(value).empty()) return has_empty_json_field(value, field);
-  const uint64_t number = event_files::plain_integer(field).value_or(0);
+  const uint64_t number = records::plain_integer(field).value_or(0);
   return number != 0 && !has_control_bytes(value) && has_empty_cell(value, separator, number - 1);
 }
 
@@ -335,12 +335,11 @@ tl::expected<SampleText, scenarios::Problem> read_sample_text(const InputSpec& i
     return sample_problem(input, 0, "cannot read the file: " + (error ? error.message() : "it is a folder or a pipe"));
   std::vector<std::string> detected;
   Result<SampleText> text =
-      event_files::open_file(input.file)
-          .and_then(
-              [&](event_files::StreamPointer file) { return event_files::as_text(std::move(file), {}, detected); })
-          .and_then([&](event_files::StreamPointer stream) { return read_text_stream(std::move(stream), enough); });
+      records::open_file(input.file)
+          .and_then([&](records::StreamPointer file) { return records::as_text(std::move(file), {}, detected); })
+          .and_then([&](records::StreamPointer stream) { return read_text_stream(std::move(stream), enough); });
   if (!text) return sample_problem(input, 0, text.error().message, text.error().hint);
-  while (text->bytes.starts_with(event_files::kByteOrderMark)) text->bytes.erase(0, event_files::kByteOrderMark.size());
+  while (text->bytes.starts_with(records::kByteOrderMark)) text->bytes.erase(0, records::kByteOrderMark.size());
   remove_code_fences(text->bytes);
   return std::move(*text);
 }
@@ -351,19 +350,19 @@ std::string detect_sample_format(const InputSpec& input, std::string_view text) 
   const bool has_status = std::ranges::any_of(sample_lines(text), is_status_line);
   if (lines.empty()) return has_status ? "console" : "lines";
   const bool document = is_json_document(records);
-  if (!document && is_json_document(verify::without_json_comments(records))) return "json";
+  if (!document && is_json_document(records::without_json_comments(records))) return "json";
   const std::string_view start = std::string_view(records).substr(std::min(records.find('{'), records.size()));
-  const std::string first(document ? without_json_blanks(start.substr(0, event_files::json_length(start)))
-                                   : event_files::strip(lines.front().text));
+  const std::string first(document ? without_json_blanks(start.substr(0, records::json_length(start)))
+                                   : records::strip(lines.front().text));
   if (const std::string_view dump = envelope_format(first); !dump.empty()) return std::string(dump);
   if (document) return "json";
   // Reading it as a dump reports the foreign line before the first record.
   if (envelope_format(start.substr(0, start.find('\n'))) == "kcat" &&
       lines.front().text.find('{') == std::string_view::npos)
     return "kcat";
-  event_files::Text buffered = buffered_text(text);
+  records::Text buffered = buffered_text(text);
   const bool json = !json_of_record(first).empty();
-  if (has_status || (!json && verify::console_dump(buffered)) || std::ranges::all_of(lines, end_of_printed_key))
+  if (has_status || (!json && records::console_dump(buffered)) || std::ranges::all_of(lines, end_of_printed_key))
     return "console";
   const bool markup =
       std::ranges::any_of(lines, [](const SampleLine& line) { return !json_of_record(line.text).empty(); });

@@ -5,7 +5,7 @@
 #include <charconv>
 
 #include "env/calendar.h"
-#include "oracle/events/columns.h"
+#include "io/records/text/columns.h"
 
 namespace wavetank::real {
 namespace {
@@ -29,7 +29,7 @@ size_t iso_prefix_length(std::string_view text) {
 
 std::optional<SampleTime> SampleTime::parse(std::string_view text) {
   const auto nanoseconds = [](std::string_view part) {
-    return event_files::TimeColumn({.decimal_mark = "point"}).parse(part).value_or(-1);
+    return records::TimeColumn({.decimal_mark = "point"}).parse(part).value_or(-1);
   };
   const int64_t ns = nanoseconds(text);
   if (ns < 0) return std::nullopt;

@@ -9,11 +9,11 @@
 
 #include "env/limits.h"
 #include "env/text.h"
-#include "oracle/events/columns.h"
+#include "io/records/text/columns.h"
+#include "io/secrets/url.h"
 #include "real/kafka/wire.h"
 #include "real/samples/avro_compatibility.h"
 #include "real/samples/schema_validity.h"
-#include "verify/sources/url.h"
 #include "wavetank/hash.h"
 
 namespace wavetank::real {
@@ -82,7 +82,7 @@ void check_new_schema(const RegistryJson& schema, const RegistryJson& avro) {
 /// Decoded; "" if the target has no such parameter.
 std::string request_parameter(const std::string& request, const std::string& name) {
   for (const std::string& pair : words_of(request.substr(std::min(request.find('?'), request.size())), "?&"))
-    if (pair.starts_with(name + "=")) return verify::percent_decoded(replaced(pair.substr(name.size() + 1), "+", " "));
+    if (pair.starts_with(name + "=")) return secrets::percent_decoded(replaced(pair.substr(name.size() + 1), "+", " "));
   return {};
 }
 
@@ -96,7 +96,7 @@ RegistryJson subjects_with_prefix(const RegistryJson& subjects, std::string pref
 }
 
 uint32_t number_in_path(const std::string& segment) {
-  const uint64_t number = event_files::plain_integer(segment).value_or(0);
+  const uint64_t number = records::plain_integer(segment).value_or(0);
   return number > INT32_MAX ? 0 : static_cast<uint32_t>(number);
 }
 
@@ -162,11 +162,11 @@ void SchemaRegistry::collect_texts(RegistryJson schema, std::set<uint32_t>& seen
   texts.push_back(schema["schema"]);
 }
 
-std::shared_ptr<verify::AvroSchema> SchemaRegistry::avro(uint32_t id) const {
+std::shared_ptr<records::AvroSchema> SchemaRegistry::avro(uint32_t id) const {
   std::set<uint32_t> seen{id};
   std::vector<std::string> texts;
   if (knows(id)) collect_texts(RegistryJson::parse(schemas_.at(id)), seen, texts);
-  return texts.empty() ? nullptr : verify::AvroSchema::parse(texts).value_or(nullptr);
+  return texts.empty() ? nullptr : records::AvroSchema::parse(texts).value_or(nullptr);
 }
 
 RegistryJson SchemaRegistry::with_references(const RegistryJson& schema) const {
@@ -308,7 +308,7 @@ std::optional<HttpSession::Reply> SchemaRegistry::answer(const std::string& requ
   std::getline(words, method, ' ');
   Path path;
   for (std::string segment; std::getline(words, segment, '/');)
-    if (!segment.empty()) path.push_back(verify::percent_decoded(segment));
+    if (!segment.empty()) path.push_back(secrets::percent_decoded(segment));
   if (request_parameter(request, "defaultToGlobal") == "true" && path.size() == 2 && !levels_.contains(path[1]))
     path.pop_back();
   RegistryJson reply;

@@ -9,8 +9,8 @@
 #include <string>
 #include <vector>
 
+#include "io/records/avro_schema.h"
 #include "real/run/http_session.h"
-#include "verify/sources/avro_schema.h"
 
 namespace wavetank::real {
 
@@ -29,7 +29,7 @@ class SchemaRegistry {
   uint32_t add_avro(const std::string& subject, const std::string& text, uint32_t id = 0);
   bool knows(uint32_t id) const { return schemas_.contains(id); }
   /// Null unless the id is that of a valid Avro schema.
-  std::shared_ptr<verify::AvroSchema> avro(uint32_t id) const;
+  std::shared_ptr<records::AvroSchema> avro(uint32_t id) const;
 
   /// `request` is the method and the target. Nothing if only a real registry can answer it.
   std::optional<HttpSession::Reply> answer(const std::string& request, const std::string& body);

@@ -10,9 +10,9 @@
 
 #include "env/limits.h"
 #include "env/text.h"
+#include "io/records/base64.h"
+#include "io/records/json_comments.h"
 #include "real/samples/avro_types.h"
-#include "verify/sources/base64.h"
-#include "verify/sources/json_comments.h"
 
 namespace wavetank::real {
 namespace {
@@ -138,8 +138,8 @@ void check_avro_schema(const nlohmann::json& schemas) {
 }
 
 void check_protobuf_schema(std::string_view text) {
-  if (std::string descriptor; verify::decode_base64(text, descriptor) && !descriptor.empty()) return;
-  const std::string plain = verify::without_json_comments(text);
+  if (std::string descriptor; records::decode_base64(text, descriptor) && !descriptor.empty()) return;
+  const std::string plain = records::without_json_comments(text);
   constexpr std::string_view kBetween = " \t\r\n;";
   for (size_t at = plain.find_first_not_of(kBetween); at != std::string::npos;) {
     const std::string word = plain.substr(at, plain.find_first_not_of("abcdefghijklmnopqrstuvwxyz", at) - at);

@@ -29,7 +29,7 @@ std::string beginning_of(const BatchEntry& entry, const SearchSettings& settings
   common.name = "common";
   common.summary.clear();
   common.faults = {};
-  pipeline::PaceSpec& pace = pace_of(common);
+  scenarios::PaceSpec& pace = pace_of(common);
   pace = {.speed = pace.speed, .commit_period = pace.commit_period};
   const faults::FaultPlan& plan = entry.scenario.faults;
   std::string text = fmt::format("{} {} {} {}\n", entry.seed, has_disk_faults(plan.faults),

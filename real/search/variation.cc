@@ -7,7 +7,7 @@
 #include <cctype>
 
 #include "real/run/finish.h"
-#include "real/run/variations.h"
+#include "real/run/model_jobs.h"
 #include "real/search/adapter.h"
 #include "real/spec/application.h"
 #include "scenarios/text/name.h"
@@ -30,7 +30,7 @@ constexpr Duration kPacedWarmUp = 6_s;
 constexpr Duration kShortestBranchInput = 16_s;
 
 const Variations& variations_of(const scenarios::Scenario& scenario) {
-  return application_of(scenario) != nullptr ? application_variations() : job_variations();
+  return application_of(scenario) != nullptr ? application_variations() : model_jobs().variations();
 }
 
 /// An open transaction of a dead process blocks readers until its timeout, and that is no fault of the application.

@@ -6,9 +6,9 @@
 #include <algorithm>
 
 #include "env/escape.h"
+#include "io/records/schema_registry.h"
 #include "real/samples/initial_registry.h"
 #include "real/services/http_endpoint.h"
-#include "verify/sources/schema_registry.h"
 
 namespace wavetank::real {
 namespace {
@@ -31,7 +31,7 @@ class RegistryService final : public Output {
   }
 
  private:
-  using Schema = std::shared_ptr<verify::AvroSchema>;
+  using Schema = std::shared_ptr<records::AvroSchema>;
 
   HttpSession::Reply answer(const StoredRecord& call) {
     const std::string request = call.key.value_or("");
@@ -61,16 +61,16 @@ class RegistryService final : public Output {
 
   /// From within the registry's own node, where no network fault is in the way.
   Result<Schema> fetch(uint32_t id) {
-    using Fetched = Result<verify::RegisteredSchema>;
-    const verify::KafkaOptions options{.schema_registry = fmt::format("http://127.0.0.1:{}", role_.port)};
+    using Fetched = Result<records::RegisteredSchema>;
+    const records::KafkaOptions options{.schema_registry = fmt::format("http://127.0.0.1:{}", role_.port)};
     std::optional<Fetched> fetched;
     site_.world.network.within(site_.setup.roster.nodes_of(role_.role).front(), [&] {
-      site_.world.loop.offload([id, options] { return verify::fetch_schema(id, options, verify::Control()); },
+      site_.world.loop.offload([id, options] { return records::fetch_schema(id, options, records::Control()); },
                                [&fetched](Fetched result) { fetched = std::move(result); });
     });
     while (!fetched) site_.step();
-    return fetched->map([](const verify::RegisteredSchema& schema) -> Schema {
-      return schema.type == "AVRO" ? verify::AvroSchema::parse(schema.texts).value_or(nullptr) : nullptr;
+    return fetched->map([](const records::RegisteredSchema& schema) -> Schema {
+      return schema.type == "AVRO" ? records::AvroSchema::parse(schema.texts).value_or(nullptr) : nullptr;
     });
   }
 

@@ -12,14 +12,14 @@
 #include <utility>
 
 #include "env/escape.h"
-#include "oracle/events/csv_records.h"
+#include "io/records/base64.h"
+#include "io/records/database.h"
+#include "io/records/json_splitter.h"
+#include "io/records/json_tree.h"
+#include "io/records/text/csv_records.h"
 #include "real/samples/field_text.h"
 #include "real/samples/json_records.h"
 #include "real/services/recipe_services.h"
-#include "verify/sources/base64.h"
-#include "verify/sources/database.h"
-#include "verify/sources/json_splitter.h"
-#include "verify/sources/json_tree.h"
 
 namespace wavetank::real {
 namespace {
@@ -32,12 +32,12 @@ constexpr PollingPace kCommandPace{.shortest = 1_s, .longest = 5_s, .rest = 10, 
 TableRows take_row_cells(std::string_view& text, std::string_view format) {
   std::vector<std::string> cells;
   if (format == "csv") {
-    event_files::CsvRow row;
-    event_files::split_row(text, true, ',', row);
-    if (!row.problem.empty()) return event_files::invalid(row.problem);
+    records::CsvRow row;
+    records::split_row(text, true, ',', row);
+    if (!row.problem.empty()) return records::invalid(row.problem);
     text.remove_prefix(row.bytes);
-    for (const event_files::CsvCell& cell : row.cells)
-      if (std::string& content = cells.emplace_back(cell.text); cell.escape != 0) event_files::unescape(cell, content);
+    for (const records::CsvCell& cell : row.cells)
+      if (std::string& content = cells.emplace_back(cell.text); cell.escape != 0) records::unescape(cell, content);
     return cells;
   }
   std::string_view line = text.substr(0, text.find('\n'));
@@ -56,7 +56,7 @@ std::string row_as_json(const std::vector<std::string>& header, const std::vecto
   for (size_t i = 0; i < cells.size(); ++i)
     json += fmt::format(
         "{}{}:{}", i == 0 ? '{' : ',', escape::json(header[i]),
-        escape::json(escape::valid_utf8(cells[i]) == cells[i] ? cells[i] : verify::encode_base64(cells[i])));
+        escape::json(escape::valid_utf8(cells[i]) == cells[i] ? cells[i] : records::encode_base64(cells[i])));
   return json + "}";
 }
 
@@ -64,13 +64,13 @@ std::string row_as_json(const std::vector<std::string>& header, const std::vecto
 TableRows rows_of_json_document(std::string_view text) {
   const auto records = split_json_records(text);
   if (!records)
-    return event_files::invalid(records.error().line == 0
-                                    ? records.error().message
-                                    : fmt::format("line {}: {}", records.error().line, records.error().message));
+    return records::invalid(records.error().line == 0
+                                ? records.error().message
+                                : fmt::format("line {}: {}", records.error().line, records.error().message));
   std::vector<std::string> rows;
   for (const JsonRecord& each : *records) {
     if (json_of_record(each.text).empty())
-      return event_files::invalid(
+      return records::invalid(
           fmt::format("line {} ({}): this is no JSON object", each.line, escape::excerpt(each.text)));
     rows.push_back(each.text);
   }
@@ -149,7 +149,7 @@ class RowCommands {
   void finish(const ProcessEnding& ending) {
     const Reader& reader = *queue_.front().first;
     std::ranges::replace(errors_, '\n', ' ');
-    const std::string errors(event_files::strip(errors_));
+    const std::string errors(records::strip(errors_));
     const bool of_recipe = !reader.output.service.empty();
     const std::string name = of_recipe ? "service: " + reader.output.service : reader.output.command.front();
     const std::string failure = fmt::format("`{}` {}{}{}", name, ending.text, errors.empty() ? "" : ": ", errors);
@@ -161,9 +161,9 @@ class RowCommands {
               ? "install the program with which the recipe reads"
               : "write the program and each argument as an item of the list, and check that the program is installed");
     const auto parse = [=, file = reader.file, printed = reader.printed]() -> TableRows {
-      if (!ending.success) return event_files::invalid(failure);
+      if (!ending.success) return records::invalid(failure);
       const TableRows rows = printed->read(contents_of(file), errors);
-      return rows ? rows : event_files::invalid(fmt::format("`{}` printed {}", name, rows.error().message));
+      return rows ? rows : records::invalid(fmt::format("`{}` printed {}", name, rows.error().message));
     };
     site_.world.loop.offload(parse, std::move(queue_.front().second));
     queue_.pop_front();
@@ -181,21 +181,20 @@ class RowCommands {
 }  // namespace
 
 TableRows rows_in_text(std::string_view text, std::string_view format) {
-  if (format != "lines" && text.starts_with(event_files::kByteOrderMark))
-    text.remove_prefix(event_files::kByteOrderMark.size());
-  if (format == "jsonl" && verify::needs_splitting(text)) return rows_of_json_document(text);
+  if (format != "lines" && text.starts_with(records::kByteOrderMark))
+    text.remove_prefix(records::kByteOrderMark.size());
+  if (format == "jsonl" && records::needs_splitting(text)) return rows_of_json_document(text);
   std::vector<std::string> rows;
   std::vector<std::string> header;
-  verify::JsonTree tree;
+  records::JsonTree tree;
   for (std::string_view rest = text; !rest.empty();) {
     const auto wrong = [text, row = rest](const std::string& problem) {
-      return event_files::invalid(fmt::format("line {} ({}): {}", std::count(text.data(), row.data(), '\n') + 1,
-                                              escape::excerpt(row.substr(0, row.find('\n'))), problem));
+      return records::invalid(fmt::format("line {} ({}): {}", std::count(text.data(), row.data(), '\n') + 1,
+                                          escape::excerpt(row.substr(0, row.find('\n'))), problem));
     };
     TableRows cells = take_row_cells(rest, format);
     if (!cells) return wrong(cells.error().message);
-    if (cells->empty() || (format != "lines" && cells->size() == 1 && event_files::strip(cells->front()).empty()))
-      continue;
+    if (cells->empty() || (format != "lines" && cells->size() == 1 && records::strip(cells->front()).empty())) continue;
     if (format == "jsonl" && tree.parse(cells->front()) == nullptr)
       return wrong("this is no JSON object; for other rows, set the output's `format`");
     if (format == "jsonl" || format == "lines") {
@@ -217,13 +216,13 @@ TableRows PrintedRows::read(std::string_view text, const std::string& errors) {
   if (!rows) return rows;
   const std::string_view first_line = text.substr(0, text.find('\n'));
   if (!errors.empty() && (rows->empty() || rows->size() < count_))
-    return event_files::invalid(fmt::format("{} rows, but a message: {}", rows->empty() ? "no" : "fewer", errors));
+    return records::invalid(fmt::format("{} rows, but a message: {}", rows->empty() ? "no" : "fewer", errors));
   if (count_ > 0 && rows->empty() && (first_line.empty() || first_line != first_line_))
-    return event_files::invalid("no rows, although it had before; either it failed, or the store lost everything");
+    return records::invalid("no rows, although it had before; either it failed, or the store lost everything");
   if (count_ > 0 && format_.ends_with("sv") && first_line != first_line_)
-    return event_files::invalid("another header than before: " + escape::excerpt(first_line));
+    return records::invalid("another header than before: " + escape::excerpt(first_line));
   if (std::exchange(printed_, rows->size()) != rows->size() && rows->size() < count_)
-    return event_files::invalid("fewer rows than before, and no second reading has confirmed that");
+    return records::invalid("fewer rows than before, and no second reading has confirmed that");
   count_ = rows->size();
   first_line_ = first_line;
   return rows;
@@ -249,17 +248,17 @@ TableRows rows_in_files(const std::filesystem::path& folder, const std::string& 
   std::vector<std::string> all;
   for (const std::string& name : names) {
     if (!std::filesystem::is_regular_file(folder / name) || !std::ifstream(folder / name))
-      return event_files::invalid("cannot open " + name);
+      return records::invalid("cannot open " + name);
     const std::string text = contents_of(folder / name);
     if (name != pattern && text.find('\0') != std::string::npos)
-      return event_files::invalid(name + " is not text; give the output a `command` that prints its rows");
+      return records::invalid(name + " is not text; give the output a `command` that prints its rows");
     TableRows rows = rows_in_text(text, format == "auto" ? "lines" : format);
-    if (!rows) return event_files::invalid(fmt::format("{}, {}", name, rows.error().message));
+    if (!rows) return records::invalid(fmt::format("{}, {}", name, rows.error().message));
     std::ranges::move(*rows, std::back_inserter(all));
   }
   return all;
 } catch (const std::filesystem::filesystem_error& error) {
-  return event_files::invalid("cannot list the files: " + error.code().message());
+  return records::invalid("cannot list the files: " + error.code().message());
 }
 
 std::vector<std::unique_ptr<Output>> store_outputs(Site& site, const scenarios::Scenario& scenario) {
@@ -281,7 +280,7 @@ std::vector<std::unique_ptr<Output>> store_outputs(Site& site, const scenarios::
       });
     else if (!output.database.empty())
       reader = query_reader(
-          site, verify::is_postgres_address(output.database) ? output.database : shared_path(output.database),
+          site, records::is_postgres_address(output.database) ? output.database : shared_path(output.database),
           output.query.empty() ? output.name : output.query);
     if (reader)
       outputs.push_back(std::make_unique<PolledRows>(site, output.name, std::move(reader),

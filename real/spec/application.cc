@@ -6,8 +6,8 @@
 #include <cctype>
 
 #include "real/kafka/servers.h"
+#include "scenarios/pace_spec.h"
 #include "scenarios/text/field_builders.h"
-#include "systems/pipeline/real_spec.h"
 
 namespace wavetank::real {
 namespace {
@@ -255,8 +255,8 @@ const OptionTable& application_options() {
               "What the requests showed of the Kafka clients, as NAME=VALUE. It sets nothing; a run reports a change."),
        option("directory", &A::directory,
               "The working directory of the commands. The default is the scenario's folder."),
-       option("time", &A::time, pipeline::kTimeKeyText).one_of({"auto", "wall", "virtual"}),
-       section("pace", &A::pace, pipeline::pace_options(), pipeline::kPaceKeyText),
+       option("time", &A::time, scenarios::kTimeKeyText).one_of({"auto", "wall", "virtual"}),
+       section("pace", &A::pace, scenarios::pace_options(), scenarios::kPaceKeyText),
        option("date", &A::date,
               "The day on which runs in virtual time begin, such as 2027-01-15. Odd seeds run four days later."),
        option("ready_within", &A::ready_within, "Time that a service, and then the application, may take to start."),

@@ -146,7 +146,7 @@ struct ApplicationSpec {
   faults::LatencyLimits latency;
   std::string date = {};  ///< the first day of virtual time; "": the default
   std::string time = "auto";
-  pipeline::PaceSpec pace = {};
+  scenarios::PaceSpec pace = {};
   std::vector<scenarios::Problem> recipe_problems = {};  ///< no key: why a recipe's file cannot be read
 
   std::vector<ProgramSpec> all_programs() const {

@@ -9,11 +9,11 @@
 
 #include "env/escape.h"
 #include "env/text.h"
-#include "import/systems/sql_script.h"
+#include "io/config/sql_script.h"
+#include "io/config/units.h"
 #include "real/host/process.h"
 #include "real/spec/flink_files.h"
 #include "scenarios/text/field_builders.h"
-#include "systems/keys/real_keys.h"
 
 namespace wavetank::real {
 namespace {
@@ -33,7 +33,7 @@ class FlinkConfigurationReader {
 
   void read_deployment(const std::filesystem::path& path) {
     if (!can_read(path, "name the job's config.yaml, flink-conf.yaml or deployment")) return;
-    Result<imports::FlinkApplication> deployment = imports::read_flink_application(path, spec_.deployment);
+    Result<config::FlinkApplication> deployment = config::read_flink_application(path, spec_.deployment);
     if (!deployment) return refuse_file(deployment.error());
     files_->deployment = std::move(*deployment);
     files_->folders = files_->deployment.folders;
@@ -42,11 +42,11 @@ class FlinkConfigurationReader {
 
   void read_script(const std::filesystem::path& path) {
     if (!can_read(path, "name the job's SQL script or Python file")) return;
-    Result<imports::TextFile> script = imports::read_text_file(path);
+    Result<config::TextFile> script = config::read_text_file(path);
     if (!script) return refuse_file(script.error());
     files_->script = std::move(*script);
     if (!spec_.is_sql()) return;
-    const imports::Properties session = imports::session_options(files_->script);
+    const config::Properties session = config::session_options(files_->script);
     for (const auto& [key, option] : session.all())
       // The statements of a set, which all belong to one job, cannot have a SET between them.
       if (is_taken_from_sql(key) && !option.value.empty())
@@ -60,10 +60,9 @@ class FlinkConfigurationReader {
 
   /// What the user says about a folder also holds for the volumes in it.
   void override_folders() {
-    std::map<std::string, imports::FolderKind> stated;
-    for (const std::string& path : spec_.shared_folders)
-      stated[imports::mount_path(path)] = imports::FolderKind::kShared;
-    for (const std::string& path : spec_.local_folders) stated[imports::mount_path(path)] = imports::FolderKind::kLocal;
+    std::map<std::string, config::FolderKind> stated;
+    for (const std::string& path : spec_.shared_folders) stated[config::mount_path(path)] = config::FolderKind::kShared;
+    for (const std::string& path : spec_.local_folders) stated[config::mount_path(path)] = config::FolderKind::kLocal;
     for (const auto& folder : stated) {
       std::erase_if(files_->folders, [&](const auto& each) { return each.first.starts_with(folder.first); });
       files_->folders[folder.first] = {folder.second};
@@ -115,9 +114,9 @@ class FlinkConfigurationReader {
     for (const FlinkFolderSetting& setting : kFlinkFolderSettings) {
       const std::string key = setting.key;
       if (!spec_.settings.contains(key) || (key.starts_with("high-availability") && !high_availability)) continue;
-      const imports::FolderKind kind = flink_folder_kind(spec_, spec_.setting(key));
-      any_local |= kind == imports::FolderKind::kLocal || kind == imports::FolderKind::kEphemeral;
-      if (kind != imports::FolderKind::kUnknown) continue;
+      const config::FolderKind kind = flink_folder_kind(spec_, spec_.setting(key));
+      any_local |= kind == config::FolderKind::kLocal || kind == config::FolderKind::kEphemeral;
+      if (kind != config::FolderKind::kUnknown) continue;
       const std::string path = flink_local_path(spec_, spec_.setting(key));
       scenarios::Problem question =
           flink_problem_at(places_[key],
@@ -136,7 +135,7 @@ class FlinkConfigurationReader {
 
   Duration duration(const std::string& key, Duration usual) {
     if (!spec_.settings.contains(key)) return usual;
-    const std::optional<Duration> value = keys::parse_real_duration(spec_.setting(key));
+    const std::optional<Duration> value = config::parse_real_duration(spec_.setting(key));
     if (!value) refuse_value(key, "duration", "write a time such as `60 s`; variables are not expanded");
     return value.value_or(usual);
   }

@@ -28,24 +28,24 @@ std::string flink_local_path(const FlinkSpec& spec, const std::string& location)
   return is_remote ? "" : location;
 }
 
-imports::FolderKind flink_folder_kind(const FlinkSpec& spec, const std::string& location) {
+config::FolderKind flink_folder_kind(const FlinkSpec& spec, const std::string& location) {
   const std::string path = flink_local_path(spec, location);
-  if (path.empty() || mentions(path, "${WAVETANK_SHARED}")) return imports::FolderKind::kShared;
-  if (mentions(path, "${WAVETANK_DATA}")) return imports::FolderKind::kLocal;
+  if (path.empty() || mentions(path, "${WAVETANK_SHARED}")) return config::FolderKind::kShared;
+  if (mentions(path, "${WAVETANK_DATA}")) return config::FolderKind::kLocal;
   // A variable can stand for any folder, also for one on S3.
-  if (mentions(path, "$")) return imports::FolderKind::kUnknown;
-  return imports::mount_at(spec.files->folders, path).kind;
+  if (mentions(path, "$")) return config::FolderKind::kUnknown;
+  return config::mount_at(spec.files->folders, path).kind;
 }
 
-std::string flink_folder_root(imports::FolderKind kind) {
+std::string flink_folder_root(config::FolderKind kind) {
   switch (kind) {
-    case imports::FolderKind::kShared:
+    case config::FolderKind::kShared:
       return "store:/";
-    case imports::FolderKind::kLocal:
+    case config::FolderKind::kLocal:
       return "node:/";
-    case imports::FolderKind::kEphemeral:
+    case config::FolderKind::kEphemeral:
       return "node:/ephemeral/";
-    case imports::FolderKind::kUnknown:
+    case config::FolderKind::kUnknown:
       break;
   }
   return {};
@@ -104,7 +104,7 @@ std::vector<SpecMistake> flink_key_mistakes(const FlinkSpec& spec) {
       if (!folder.starts_with('/'))
         refuse(key, fmt::format("'{}' is no absolute path", escape::excerpt(folder)), "write it as in /mnt/flink");
   for (const std::string& folder : spec.local_folders)
-    if (std::ranges::count(spec.shared_folders, imports::mount_path(folder), imports::mount_path) != 0)
+    if (std::ranges::count(spec.shared_folders, config::mount_path(folder), config::mount_path) != 0)
       refuse("local_folders", fmt::format("{} is also among the shared folders", escape::excerpt(folder)), "");
   return mistakes;
 }

@@ -5,16 +5,16 @@
 #include <string>
 #include <vector>
 
-#include "import/files/flink_application.h"
-#include "import/files/syntax.h"
+#include "io/config/flink_application.h"
+#include "io/config/syntax.h"
 #include "real/spec/application.h"
 
 namespace wavetank::real {
 
 struct FlinkFiles {
-  imports::FlinkApplication deployment;
-  imports::TextFile script;  ///< without text for a jar
-  imports::Mounts folders;   ///< those of the deployment, overridden by `shared_folders` and `local_folders`
+  config::FlinkApplication deployment;
+  config::TextFile script;   ///< without text for a jar
+  config::Mounts folders;    ///< those of the deployment, overridden by `shared_folders` and `local_folders`
   bool is_new_test = false;  ///< the job comes from the command line, and not from a stored scenario
   /// A warning for each setting whose folder is only assumed to be shared, by the setting's key.
   std::map<std::string, scenarios::Problem> assumed_shared;
@@ -50,9 +50,9 @@ inline constexpr FlinkFolderSetting kFlinkFolderSettings[] = {
 /// The path of a `file:` URI or of a location without a scheme; "" for any other.
 std::string flink_local_path(const FlinkSpec& spec, const std::string& location);
 /// Any file system but the local one is shared.
-imports::FolderKind flink_folder_kind(const FlinkSpec& spec, const std::string& location);
+config::FolderKind flink_folder_kind(const FlinkSpec& spec, const std::string& location);
 /// Where a test keeps folders of this kind, with a slash at the end; "" if the kind is unknown.
-std::string flink_folder_root(imports::FolderKind kind);
+std::string flink_folder_root(config::FolderKind kind);
 /// The advice for a folder of an unknown kind.
 std::string flink_folder_question(const std::string& path);
 

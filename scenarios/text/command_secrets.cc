@@ -6,9 +6,9 @@
 #include <span>
 
 #include "env/text.h"
+#include "io/secrets/setting_secrets.h"
 #include "scenarios/text/real_section.h"
 #include "scenarios/text/request_text.h"
-#include "scenarios/text/setting_secrets.h"
 
 namespace wavetank::scenarios {
 namespace {
@@ -68,7 +68,8 @@ const KnownProgram* known_program_in(std::span<const CommandWord> words) {
 
 bool may_be_password(std::string_view text) {
   const bool long_number = text.size() > kLongestPort && text.find_first_not_of("0123456789") == std::string::npos;
-  return text.size() >= kShortestLikelyPassword && !text.starts_with('-') && (long_number || !is_ordinary_value(text));
+  return text.size() >= kShortestLikelyPassword && !text.starts_with('-') &&
+         (long_number || !secrets::is_ordinary_value(text));
 }
 
 /// USER:PASSWORD.
@@ -79,8 +80,8 @@ bool is_long_option(std::string_view word, std::string_view next) {
   const auto in_name = [](unsigned char c) { return std::isalpha(c) != 0 || c == '-' || c == '.' || c == '_'; };
   const auto length = static_cast<size_t>(std::ranges::find_if_not(word, in_name) - word.begin());
   if (length < word.size()) return length > 2 && length + 1 < word.size() && mentions("=:", word.substr(length, 1));
-  return word[1] == 'a' || is_among(words_of_name(word).front(), kLongOptionWords) ||
-         (!next.empty() && is_ordinary_value(next));
+  return word[1] == 'a' || is_among(secrets::words_of_name(word).front(), kLongOptionWords) ||
+         (!next.empty() && secrets::is_ordinary_value(next));
 }
 
 /// Where the shell's word that begins at `at` ends.
@@ -105,7 +106,7 @@ class CommandScan {
  public:
   explicit CommandScan(size_t arguments) : parts(arguments) {}
 
-  std::vector<std::vector<SecretPart>> parts;
+  std::vector<std::vector<secrets::SecretPart>> parts;
 
   void scan(std::span<const CommandWord> words, int depth) {
     const KnownProgram* const program = known_program_in(words);
@@ -147,7 +148,7 @@ class CommandScan {
       const std::string_view name = word.text.substr(0, equals);
       if (name == "--header") add_all(value, secrets_of_header(value.text));
       if (name == "--cookie" || name == "--oauth2-bearer" || (name.ends_with("-user") && is_login(value.text)))
-        add(value, "argument", Secrecy::kCredential);
+        add(value, "argument", secrets::Secrecy::kCredential);
       return;
     }
     // curl's switches are often joined to the last option, as in `-sSu USER:PASSWORD`.
@@ -158,32 +159,33 @@ class CommandScan {
     // The name of a glued value differs from the others', whose variables stored reproducers rely on.
     const char* const name = glued ? "short-option" : "argument";
     if (letter == "H") {
-      add_all(value, is_ordinary_value(value.text) ? std::vector<SecretPart>() : secrets_of_header(value.text));
+      add_all(value, secrets::is_ordinary_value(value.text) ? std::vector<secrets::SecretPart>()
+                                                            : secrets_of_header(value.text));
     } else if (program != nullptr && mentions(program->options, letter) && (glued || !program->only_glued)) {
-      if (glued || !value.text.starts_with("--")) add(value, name, Secrecy::kCredential);
+      if (glued || !value.text.starts_with("--")) add(value, name, secrets::Secrecy::kCredential);
     } else if (letter == "u" && is_login(value.text) &&
                !(glued && is_long_option(word.text, "") && mentions(word.text, "="))) {
-      add(value, name, Secrecy::kCredential);
+      add(value, name, secrets::Secrecy::kCredential);
     } else if ((program == nullptr || !program->options.empty()) && mentions(kUsualPasswordOptions, letter) &&
                may_be_password(value.text) && !(glued && is_long_option(word.text, next.text))) {
-      add(value, name, Secrecy::kLikely);
+      add(value, name, secrets::Secrecy::kLikely);
     }
   }
 
   /// A client's parameters such as `size=1000` stay.
   void add_query(const CommandWord& url) {
-    std::vector<SecretPart> found = secrets_of_query(url.text);
-    std::erase_if(found, [&](const SecretPart& part) {
-      return part.secrecy != Secrecy::kCredential && !may_be_password(url.text.substr(part.begin, part.size));
+    std::vector<secrets::SecretPart> found = secrets_of_query(url.text);
+    std::erase_if(found, [&](const secrets::SecretPart& part) {
+      return part.secrecy != secrets::Secrecy::kCredential && !may_be_password(url.text.substr(part.begin, part.size));
     });
     add_all(url, found);
   }
 
-  void add_all(const CommandWord& word, const std::vector<SecretPart>& found) {
-    for (const SecretPart& part : found) add(word.part(part.begin, part.size), part.name, part.secrecy);
+  void add_all(const CommandWord& word, const std::vector<secrets::SecretPart>& found) {
+    for (const secrets::SecretPart& part : found) add(word.part(part.begin, part.size), part.name, part.secrecy);
   }
 
-  void add(const CommandWord& word, const std::string& name, Secrecy secrecy) {
+  void add(const CommandWord& word, const std::string& name, secrets::Secrecy secrecy) {
     if (!word.text.empty() && !word.is_variable() && !is_partly_hidden(word.text))
       parts[word.argument].push_back({word.begin, word.text.size(), name, secrecy});
   }
@@ -191,7 +193,7 @@ class CommandScan {
 
 }  // namespace
 
-std::vector<std::vector<SecretPart>> secrets_of_command(const std::vector<std::string>& arguments) {
+std::vector<std::vector<secrets::SecretPart>> secrets_of_command(const std::vector<std::string>& arguments) {
   std::vector<CommandWord> words;
   for (size_t i = 0; i < arguments.size(); ++i) words.push_back({i, 0, arguments[i]});
   CommandScan command(arguments.size());

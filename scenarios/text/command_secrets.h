@@ -4,11 +4,11 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/text/credentials.h"
+#include "io/secrets/credentials.h"
 
 namespace wavetank::scenarios {
 
 /// For each argument, its secrets. An argument may be a shell's command line.
-std::vector<std::vector<SecretPart>> secrets_of_command(const std::vector<std::string>& arguments);
+std::vector<std::vector<secrets::SecretPart>> secrets_of_command(const std::vector<std::string>& arguments);
 
 }  // namespace wavetank::scenarios

@@ -20,13 +20,15 @@ bool is_field_name(std::string_view name) {
 
 /// Adds what stands between the field references of `text`, from `begin` to `end`.
 void add_request_value(std::string_view text, size_t begin, size_t end, const std::string& name,
-                       std::vector<SecretPart>& parts) {
+                       std::vector<secrets::SecretPart>& parts) {
   const std::string_view value = text.substr(begin, end - begin);
   std::vector<FieldReference> references = field_references_in(value);
   // Beside a field, as in `order-{id}`, the text is mostly a prefix that results have too.
-  const Secrecy secrecy = references.empty() ? (suggests_credential(name) ? Secrecy::kCredential : Secrecy::kLikely)
-                          : names_credential(name) ? Secrecy::kLikely
-                                                   : Secrecy::kSetting;
+  const secrets::Secrecy secrecy =
+      references.empty()
+          ? (secrets::suggests_credential(name) ? secrets::Secrecy::kCredential : secrets::Secrecy::kLikely)
+      : secrets::names_credential(name) ? secrets::Secrecy::kLikely
+                                        : secrets::Secrecy::kSetting;
   const bool whole = references.empty();
   references.push_back({value.size()});
   size_t from = 0;
@@ -52,17 +54,17 @@ std::vector<FieldReference> field_references_in(std::string_view text) {
   return references;
 }
 
-std::vector<SecretPart> secrets_of_header(std::string_view header) {
+std::vector<secrets::SecretPart> secrets_of_header(std::string_view header) {
   const size_t colon = header.find(':');
   if (colon == std::string_view::npos || is_among(lower_case(header.substr(0, colon)), kPublicHeaders)) return {};
-  std::vector<SecretPart> parts;
+  std::vector<secrets::SecretPart> parts;
   add_request_value(header, std::min(header.find_first_not_of(' ', colon + 1), header.size()), header.size(),
                     std::string(header.substr(0, colon)), parts);
   return parts;
 }
 
-std::vector<SecretPart> secrets_of_query(std::string_view url) {
-  std::vector<SecretPart> parts;
+std::vector<secrets::SecretPart> secrets_of_query(std::string_view url) {
+  std::vector<secrets::SecretPart> parts;
   for (size_t mark = url.find('?'); mark < url.size();) {
     const size_t begin = mark + 1;
     mark = std::min(url.find('&', begin), url.size());

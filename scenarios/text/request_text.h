@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "scenarios/text/credentials.h"
+#include "io/secrets/credentials.h"
 
 namespace wavetank::scenarios {
 
@@ -21,8 +21,8 @@ std::vector<FieldReference> field_references_in(std::string_view text);
 
 /// Of "NAME: VALUE": the value around its field references, unless the header only describes the request, as
 /// Content-Type does.
-std::vector<SecretPart> secrets_of_header(std::string_view header);
+std::vector<secrets::SecretPart> secrets_of_header(std::string_view header);
 /// The value of each parameter around its field references.
-std::vector<SecretPart> secrets_of_query(std::string_view url);
+std::vector<secrets::SecretPart> secrets_of_query(std::string_view url);
 
 }  // namespace wavetank::scenarios

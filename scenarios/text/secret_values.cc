@@ -9,10 +9,10 @@
 #include <span>
 
 #include "env/text.h"
+#include "io/secrets/setting_secrets.h"
 #include "scenarios/text/command_secrets.h"
 #include "scenarios/text/real_section.h"
 #include "scenarios/text/request_text.h"
-#include "scenarios/text/setting_secrets.h"
 
 namespace wavetank::scenarios {
 namespace {
@@ -28,35 +28,36 @@ constexpr size_t kShortestMaskedSetting = 8;
 bool holds_command(const std::string& key) { return key.ends_with(".command") || key.ends_with(".arguments"); }
 
 /// Adds those of `found` that overlap no part of the value.
-void add_free_parts(const std::vector<SecretPart>& found, SecretValue& value) {
-  for (const SecretPart& part : found) {
-    const auto overlaps = [&](const SecretPart& other) {
+void add_free_parts(const std::vector<secrets::SecretPart>& found, SecretValue& value) {
+  for (const secrets::SecretPart& part : found) {
+    const auto overlaps = [&](const secrets::SecretPart& other) {
       return part.begin < other.begin + other.size && other.begin < part.begin + part.size;
     };
     if (std::ranges::none_of(value.parts, overlaps)) value.parts.push_back(part);
   }
-  std::ranges::sort(value.parts, {}, &SecretPart::begin);
+  std::ranges::sort(value.parts, {}, &secrets::SecretPart::begin);
 }
 
 /// Of NAME=VALUE in `env` or in properties.
-std::vector<SecretPart> secrets_of_pair(const std::string& text, bool of_env) {
+std::vector<secrets::SecretPart> secrets_of_pair(const std::string& text, bool of_env) {
   const size_t equals = text.find('=');
   if (equals >= text.size() - 1) return {};
   const std::string name = text.substr(0, equals);
   const std::string value = text.substr(equals + 1);
-  std::optional<Secrecy> secrecy;
+  std::optional<secrets::Secrecy> secrecy;
   if (of_env)
-    secrecy = names_credential(name) || name.ends_with("_KEY") ? Secrecy::kCredential : Secrecy::kSetting;
+    secrecy = secrets::names_credential(name) || name.ends_with("_KEY") ? secrets::Secrecy::kCredential
+                                                                        : secrets::Secrecy::kSetting;
   else if (!is_partly_hidden(value))
-    secrecy = secrecy_of_setting(name, value);
+    secrecy = secrets::secrecy_of_setting(name, value);
   if (!secrecy) return {};
   return {{equals + 1, value.size(), name, *secrecy}};
 }
 
 /// The credentials that their names show, except where a field of the record stands for the value.
-std::vector<SecretPart> named_secrets_of_request(const std::string& text) {
-  std::vector<SecretPart> parts = credentials_in(text);
-  std::erase_if(parts, [&](const SecretPart& part) {
+std::vector<secrets::SecretPart> named_secrets_of_request(const std::string& text) {
+  std::vector<secrets::SecretPart> parts = secrets::credentials_in(text);
+  std::erase_if(parts, [&](const secrets::SecretPart& part) {
     const std::string value = text.substr(part.begin, part.size);
     return !field_references_in(value).empty();
   });
@@ -71,25 +72,25 @@ void find_secrets_of_scalar(SecretValue& value) {
     return add_free_parts(named_secrets_of_request(text), value);
   }
   if (value.of_env || key.ends_with("properties")) value.parts = secrets_of_pair(text, value.of_env);
-  add_free_parts(credentials_in(text), value);
+  add_free_parts(secrets::credentials_in(text), value);
 }
 
 /// `values` are the arguments. What a name shows comes first, because the variable that can supply it has that name.
 void find_secrets_of_command(std::span<SecretValue> values) {
   std::vector<std::string> arguments;
   for (const SecretValue& value : values) arguments.push_back(value.node->text);
-  const std::vector<std::vector<SecretPart>> placed = secrets_of_command(arguments);
+  const std::vector<std::vector<secrets::SecretPart>> placed = secrets_of_command(arguments);
   for (size_t i = 0; i < values.size(); ++i) {
     const std::string& text = arguments[i];
     // `mysql -psecret` names nothing.
     const bool after_option = i > 0 && arguments[i - 1].starts_with('-') &&
-                              (placed[i - 1].empty() || placed[i - 1].front().secrecy != Secrecy::kCredential);
-    if (after_option && names_credential(arguments[i - 1]) && !text.starts_with("--") && !text.empty())
+                              (placed[i - 1].empty() || placed[i - 1].front().secrecy != secrets::Secrecy::kCredential);
+    if (after_option && secrets::names_credential(arguments[i - 1]) && !text.starts_with("--") && !text.empty())
       values[i].parts = {{0, text.size(), arguments[i - 1]}};
-    std::vector<SecretPart> named = credentials_in(text);
+    std::vector<secrets::SecretPart> named = secrets::credentials_in(text);
     // A place wins where it holds more than the name showed, as a header with several cookies does.
-    std::erase_if(named, [&](const SecretPart& part) {
-      return std::ranges::any_of(placed[i], [&](const SecretPart& other) {
+    std::erase_if(named, [&](const secrets::SecretPart& part) {
+      return std::ranges::any_of(placed[i], [&](const secrets::SecretPart& other) {
         return other.begin < part.begin && part.begin < other.begin + other.size;
       });
     });
@@ -125,8 +126,8 @@ void add_hidden_parts(SecretValue& value) {
 void add_repeated_secrets(std::vector<SecretValue>& values) {
   std::vector<std::string> known;
   for (const SecretValue& value : values)
-    for (const SecretPart& part : value.parts)
-      if (names_credential(part.name)) known.push_back(value.text_of(part));
+    for (const secrets::SecretPart& part : value.parts)
+      if (secrets::names_credential(part.name)) known.push_back(value.text_of(part));
   for (size_t i = 1; i < values.size(); ++i) {
     if (!values[i].parts.empty() || values[i].key != values[i - 1].key) continue;
     const std::string& text = values[i].node->text;
@@ -166,7 +167,7 @@ std::vector<SecretValue> possible_secret_values_in(Node& node, const std::string
   // Two processes can have different values under one name.
   std::map<std::string, int> uses;
   for (SecretValue& value : values)
-    for (SecretPart& part : value.parts) {
+    for (secrets::SecretPart& part : value.parts) {
       if (!value.of_env) part.name = variable_of_argument(part.name);
       if (const int number = ++uses[part.name]; number > 1) part.name += fmt::format("_{}", number);
     }
@@ -176,9 +177,9 @@ std::vector<SecretValue> possible_secret_values_in(Node& node, const std::string
 void hide_secrets_in_excerpts(Document& scenario) {
   for (const SecretValue& value : secret_values_in(scenario.root)) {
     const auto first = static_cast<size_t>(value.node->line - 1);
-    for (const SecretPart& part : value.parts)
+    for (const secrets::SecretPart& part : value.parts)
       if (first < scenario.lines.size() && value.text_of(part) != kHiddenValue &&
-          (part.secrecy != Secrecy::kSetting || part.size >= kShortestMaskedSetting)) {
+          (part.secrecy != secrets::Secrecy::kSetting || part.size >= kShortestMaskedSetting)) {
         std::string& line = scenario.lines[first];
         const size_t at = line.find(value.text_of(part), static_cast<size_t>(value.node->column - 1) + part.begin);
         if (at != std::string::npos) line.replace(at, part.size, part.size, '*');

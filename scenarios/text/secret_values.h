@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/text/credentials.h"
+#include "io/secrets/credentials.h"
 #include "scenarios/text/document.h"
 
 namespace wavetank::scenarios {
@@ -12,11 +12,11 @@ namespace wavetank::scenarios {
 /// A scalar of the tree that holds secrets.
 struct SecretValue {
   Node* node = nullptr;
-  std::string key;                ///< "workers.env"
-  std::vector<SecretPart> parts;  ///< ascending; each is named by the environment variable that can supply it
+  std::string key;                         ///< "workers.env"
+  std::vector<secrets::SecretPart> parts;  ///< ascending; each is named by the environment variable that can supply it
   bool of_env = false;
 
-  std::string text_of(const SecretPart& part) const { return node->text.substr(part.begin, part.size); }
+  std::string text_of(const secrets::SecretPart& part) const { return node->text.substr(part.begin, part.size); }
   /// The scalar with kHiddenValue for each part.
   std::string hidden() const;
 };

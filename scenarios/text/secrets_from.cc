@@ -135,7 +135,7 @@ std::vector<Problem> restore_secrets(Node& root, const Sources& sources, const S
       continue;
     }
     for (size_t k = value.parts.size(); k-- > 0;) {
-      const SecretPart& part = value.parts[k];
+      const secrets::SecretPart& part = value.parts[k];
       const char* const supplied = std::getenv(part.name.c_str());
       if (supplied == nullptr || value.text_of(part) != kHiddenValue) continue;
       value.node->text.replace(part.begin, part.size, supplied);
@@ -152,7 +152,7 @@ std::vector<MissingSecret> missing_secrets(const Scenario& scenario) {
   Document document = parse_document("", write_scenario(scenario));
   std::vector<MissingSecret> missing;
   for (const SecretValue& value : secret_values_in(document.root))
-    for (const SecretPart& part : value.parts)
+    for (const secrets::SecretPart& part : value.parts)
       if (value.text_of(part) == kHiddenValue) missing.push_back({value.key, part.name});
   return missing;
 }

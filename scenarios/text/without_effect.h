@@ -6,11 +6,11 @@
 #include <vector>
 
 #include "scenarios/scenario.h"
+#include "scenarios/text/document.h"
 #include "scenarios/text/problem.h"
 
 namespace wavetank::scenarios {
 
-struct Node;
 class SectionReader;
 
 struct IgnoredKey {

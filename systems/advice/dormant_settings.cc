@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <cctype>
 
+#include "io/config/units.h"
 #include "systems/advice/setting_effects.h"
 #include "systems/advice/settings.h"
 
@@ -66,7 +67,7 @@ bool is_unhealthy(const scenarios::Scenario& scenario, const scenarios::RunResul
 }  // namespace
 
 bool may_be_shorter(const UnresolvedUse& use, Duration least, Duration unit) {
-  return keys::parse_real_duration(use.value, unit).value_or(0_s) < least;
+  return config::parse_real_duration(use.value, unit).value_or(0_s) < least;
 }
 
 std::string_view unresolved_value(std::string_view item) {

@@ -143,7 +143,7 @@ class BarrierEngine final : public pipeline::StreamEngine {
   }
 
   std::optional<Cause> explain_wait(const Finding& violation,
-                                    const pipeline::ConsumerEvidence& consumer) const override {
+                                    const scenarios::ConsumerEvidence& consumer) const override {
     if (auto cause = explain_unassigned_source(deployment(), context().history, violation, consumer)) return cause;
     return explain_commit_wait(violation, consumer, scenario());
   }

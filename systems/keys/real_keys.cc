@@ -10,6 +10,7 @@
 #include <cstdio>
 #include <cstdlib>
 
+#include "io/config/units.h"
 #include "systems/keys/alternatives.h"
 #include "wavetank/option.h"
 
@@ -34,28 +35,6 @@ std::string folded(std::string_view text) {
   return lower.erase(0, lower.find_first_not_of(" \t"));
 }
 
-/// Removes a plain decimal number from the front of `text`.
-std::optional<double> take_number(std::string& text) {
-  const std::string digits = text.substr(0, text.find_first_not_of("0123456789."));
-  char* end = nullptr;
-  const double number = std::strtod(digits.c_str(), &end);
-  text.erase(0, digits.size());
-  return digits.empty() || *end != '\0' ? std::nullopt : std::optional(number);
-}
-
-std::optional<Duration> time_unit(std::string_view name) {
-  constexpr std::pair<std::string_view, Duration> kUnits[] = {{"ns nano nanos nanosecond nanoseconds", 1_ns},
-                                                              {"us µs micro micros microsecond microseconds", 1_us},
-                                                              {"ms milli millis millisecond milliseconds", 1_ms},
-                                                              {"s sec secs second seconds", 1_s},
-                                                              {"m min mins minute minutes", 1_min},
-                                                              {"h hour hours", 60_min},
-                                                              {"d dt day days", 1440_min}};
-  for (const auto& [names, unit] : kUnits)
-    if (std::ranges::count(words_in(names), name) != 0) return unit;
-  return {};
-}
-
 /// `direction` is '>' for a real value and '<' for a scenario's.
 Text special_value(const RealKey& key, std::string_view value, char direction) {
   for (const std::string_view word : words_in(key.words)) {
@@ -72,7 +51,7 @@ Text read_value(Form form, std::string text) {
   if (form == Form::kName) return text.empty() ? "false" : "true";
   if (form == Form::kBoolean) return text == "true" || text == "false" ? Text(text) : std::nullopt;
   if (form == Form::kBytes) {
-    const std::optional<uint64_t> bytes = parse_real_size(text);
+    const std::optional<uint64_t> bytes = config::parse_real_size(text);
     return bytes ? Text(format_option(ByteSize{*bytes})) : std::nullopt;
   }
   if (const bool seconds = form == Form::kSeconds || form == Form::kTimeout;
@@ -80,11 +59,11 @@ Text read_value(Form form, std::string text) {
     // "45.000" is not 45 ms.
     if (!seconds && text.find('.') != std::string::npos && std::isdigit(static_cast<unsigned char>(text.back())) != 0)
       return {};
-    const std::optional<Duration> time = parse_real_duration(text, seconds ? 1_s : 1_ms);
+    const std::optional<Duration> time = config::parse_real_duration(text, seconds ? 1_s : 1_ms);
     return time ? Text(format_option(*time)) : std::nullopt;
   }
   const bool whole = text.find('.') == std::string::npos;
-  const std::optional<double> number = take_number(text);
+  const std::optional<double> number = config::take_number(text);
   if (!number || !text.empty()) return {};
   if (form == Form::kCount && whole) return fmt::format("{:.0f}", std::min<double>(*number, INT32_MAX));
   if (form == Form::kFactor && *number >= 1 && *number <= 100) return fmt::format("{:.0f}", 100 * *number);
@@ -200,31 +179,6 @@ std::string explain_real_key(const KeyTable& table, std::string_view name) {
                     key.real, table.title, key.ours, key.when.empty() ? "" : ", with ", key.when, expected_value(key));
   }
   return text;
-}
-
-std::optional<Duration> parse_real_duration(std::string_view text, Duration unit) {
-  std::string rest = folded(text);
-  if (rest.starts_with('p')) rest.erase(0, rest.starts_with("pt") ? 2 : 1);
-  const bool plain = rest.find_first_not_of("0123456789.") == std::string::npos;
-  double sum = 0;
-  do {
-    const std::optional<double> number = take_number(rest);
-    const size_t next = rest.find_first_of("0123456789");
-    const std::optional<Duration> one = plain ? unit : time_unit(folded(rest.substr(0, next)));
-    if (!number || !one) return {};
-    sum += *number * static_cast<double>(one->ns);
-    rest.erase(0, next);
-  } while (!rest.empty());
-  return Duration{static_cast<int64_t>(std::min(sum + 0.5, 3.15e16))};
-}
-
-std::optional<uint64_t> parse_real_size(std::string_view text) {
-  std::string unit = folded(text);
-  const std::optional<double> number = take_number(unit);
-  unit = folded(unit);
-  const size_t power = unit.empty() ? 0 : std::string_view("bkmgt").find(unit.front());
-  if (!number || power == std::string_view::npos) return {};
-  return static_cast<uint64_t>(std::min(*number * static_cast<double>(uint64_t{1} << (10 * power)), 1e18));
 }
 
 }  // namespace wavetank::keys

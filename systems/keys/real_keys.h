@@ -88,11 +88,6 @@ std::string real_name(const KeyTable& table, std::string_view key, const RealCon
 /// What `explain` says of a real key, or of a scenario key that has one; otherwise "".
 std::string explain_real_key(const KeyTable& table, std::string_view name);
 
-/// "10 s", "2 minutes", "PT1M30S", or a plain number of `unit`. At most a year.
-std::optional<Duration> parse_real_duration(std::string_view text, Duration unit = 1_ms);
-/// "32kb", "64 m", "4096": bytes, in powers of 1024.
-std::optional<uint64_t> parse_real_size(std::string_view text);
-
 // The functions below find the key table by a built-in system's name or alias. systems/key_tables.cc defines them.
 
 /// Null for a system without real keys.

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "systems/pipeline/pace_spec.h"
+#include "scenarios/pace_spec.h"
 #include "wavetank/option.h"
 
 namespace wavetank::pipeline {
@@ -42,15 +42,8 @@ struct RealSpec {
   bool predict = true;
   std::string date = {};  ///< the first day of virtual time; "": the default
   std::string time = "auto";
-  PaceSpec pace = {};
+  scenarios::PaceSpec pace = {};
 };
-
-/// Describes the key `time`, which applications have too.
-inline constexpr const char* kTimeKeyText =
-    "The kind of time. `auto` is wall time, except for a Flink job and an exact reproducer. `--deterministic` and "
-    "`--wall-time` take precedence.";
-inline constexpr const char* kPaceKeyText =
-    "An input that follows the faults and ends after their recovery. A search in virtual time writes it.";
 
 const OptionTable& real_options();
 

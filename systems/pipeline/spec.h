@@ -65,7 +65,7 @@ struct WorkloadSpec {
   std::string key = "key";
   std::string time = "time";
   std::string value;                  ///< "" : every record counts 1
-  std::string time_format = "auto";   ///< see event_files::TimeColumn
+  std::string time_format = "auto";   ///< see records::TimeColumn
   std::string pace = "time";          ///< by the events' own time, or by `rate`
   std::string bad_lines = "fail";     ///< fail, or skip
   std::string separator = "auto";     ///< of CSV: comma, semicolon, tab, bar

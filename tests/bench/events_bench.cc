@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 
 #include "env/calendar.h"
-#include "oracle/events/reader.h"
+#include "io/records/text/reader.h"
 #include "systems/pipeline/spec.h"
 #include "systems/pipeline/workload/event_table.h"
 
@@ -39,8 +39,8 @@ void fields(benchmark::State& state, Shape shape) {
   const std::string text = sample_events(shape);
   while (state.KeepRunning()) {
     const auto reader =
-        event_files::Reader::open(event_files::memory_stream(text), {{"key", "time", amount_field(shape)}}).value();
-    for (event_files::Record record; reader->next(record).value();) {
+        records::Reader::open(records::memory_stream(text), {{"key", "time", amount_field(shape)}}).value();
+    for (records::Record record; reader->next(record).value();) {
       if (!record.problem.empty() || record.fields[2].text.empty()) return state.SkipWithError("a record was misread");
     }
   }
@@ -53,7 +53,7 @@ void workload(benchmark::State& state, Shape shape) {
   pipeline::WorkloadSpec spec;
   spec.value = amount_field(shape);
   while (state.KeepRunning()) {
-    if (pipeline::read_event_table(spec, [&] { return event_files::memory_stream(text); }).events.empty())
+    if (pipeline::read_event_table(spec, [&] { return records::memory_stream(text); }).events.empty())
       return state.SkipWithError("the file was refused");
   }
   state.SetBytesProcessed(state.iterations() * static_cast<int64_t>(text.size()));

@@ -10,8 +10,8 @@ TEST(ImportText, has_a_line_for_each_setting_and_each_remark) {
   const imports::FlinkJob job{
       .version = "2.0.2", .name = "orders", .state = "RUNNING", .vertices = {{.parallelism = 4}, {.parallelism = 2}}};
   imports::Mapping mapping;
-  mapping.choices = {{"workload.rate", "4k/s", imports::Basis::kDerived, "read-records"},
-                     {"failures.mtbf", "7d", imports::Basis::kGuessed, "none was seen"}};
+  mapping.choices = {{"workload.rate", "4k/s", config::Basis::kDerived, "read-records"},
+                     {"failures.mtbf", "7d", config::Basis::kGuessed, "none was seen"}};
   mapping.vertices = {{"Source: a", "source a"}};
   mapping.scenario.not_simulated = {"unaligned checkpoints"};
   mapping.remarks = {"This job does not restart."};

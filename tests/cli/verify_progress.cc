@@ -7,8 +7,8 @@ namespace wavetank::cli {
 namespace {
 
 TEST(VerifyProgress, a_file_shows_the_time_left_and_a_pipe_its_rate) {
-  verify::Control control;
-  control.begin(verify::Control::Phase::kReading, 400);
+  records::Control control;
+  control.begin(records::Control::Phase::kReading, 400);
   control.done = 100;
   control.records = 5000;
   VerifyProgress progress(false);

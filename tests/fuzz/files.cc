@@ -9,6 +9,7 @@
 #include "env/text.h"
 #include "import/file_import.h"
 #include "import/flink/tested_job.h"
+#include "io/records/avro_schema.h"
 #include "real/flink/measurements.h"
 #include "real/flink/plan.h"
 #include "real/flink/sql_job.h"
@@ -21,7 +22,6 @@
 #include "scenarios/text/reader.h"
 #include "scenarios/text/real_section.h"
 #include "tests/fuzz/readers.h"
-#include "verify/sources/avro_schema.h"
 
 namespace wavetank {
 namespace {
@@ -161,11 +161,11 @@ void fuzz_avro(std::string_view text) {
     paths.push_back(write_scratch_file("used.avsc", used));
   const auto merged = real::read_avro_files("the schema", paths);
   if (!merged) return;
-  const auto schema = verify::AvroSchema::parse({*merged});
+  const auto schema = records::AvroSchema::parse({*merged});
   if (!schema) return;
   std::string json;
   if ((*schema)->decode(text, json)) (void)(*schema)->find(text, "");
-  const verify::DecimalNotation notation = verify::notation_of_decimals((*schema)->decimal_strings(text));
+  const records::DecimalNotation notation = records::notation_of_decimals((*schema)->decimal_strings(text));
   if (const Result<std::string> datum = (*schema)->encode(text, notation)) (void)(*schema)->decode(*datum, json);
 }
 

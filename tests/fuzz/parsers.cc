@@ -8,8 +8,8 @@
 
 #include "env/check.h"
 #include "faults/selector.h"
-#include "oracle/events/columns.h"
-#include "oracle/events/reader.h"
+#include "io/records/text/columns.h"
+#include "io/records/text/reader.h"
 #include "real/kafka/protocol.h"
 #include "real/progress/activity.h"
 #include "real/record/file.h"
@@ -57,20 +57,20 @@ void fuzz_distribution(std::string_view text) {
 }
 
 void fuzz_cell(std::string_view text) {
-  (void)event_files::NumberColumn({}).parse(text);
+  (void)records::NumberColumn({}).parse(text);
   for (const char* format : {"auto", "ms", "mdy", "spreadsheet"})
-    (void)event_files::TimeColumn({.time_format = format}).parse(text);
+    (void)records::TimeColumn({.time_format = format}).parse(text);
 }
 
 void fuzz_file(std::string_view bytes, std::vector<std::string> fields) {
-  const auto reader = event_files::Reader::open(event_files::memory_stream(bytes), {std::move(fields)});
+  const auto reader = records::Reader::open(records::memory_stream(bytes), {std::move(fields)});
   if (!reader) return;
   uint64_t line = 0;
-  for (event_files::Record record; (*reader)->next(record).value_or(false); line = record.line) {
+  for (records::Record record; (*reader)->next(record).value_or(false); line = record.line) {
     CHECK(record.line > line, "line {} follows line {}", record.line, line);
     if (!record.problem.empty()) continue;
-    for (const event_files::Field& field : record.fields)
-      CHECK(event_files::is_utf8(field.text), "line {} is not UTF-8", record.line);
+    for (const records::Field& field : record.fields)
+      CHECK(records::is_utf8(field.text), "line {} is not UTF-8", record.line);
   }
 }
 

@@ -64,7 +64,7 @@ TEST(Mapping, follows_the_command_line) {
   const Result<Mapping> mapping = recorded_job({"engine.checkpoint.interval=30s", "workload.rate=2k/s"});
   ASSERT_TRUE(mapping);
   EXPECT_EQ(pipeline::engine_of(mapping->scenario).checkpoint.interval, 30_s);
-  EXPECT_EQ(choice_of(*mapping, "engine.checkpoint.interval").basis, Basis::kGiven);
+  EXPECT_EQ(choice_of(*mapping, "engine.checkpoint.interval").basis, config::Basis::kGiven);
   EXPECT_NEAR(barrier::utilisation_of(mapping->scenario).share(), 0.22, 0.03) << "a record costs the same";
   const Result<Mapping> wrong = recorded_job({"engine.checkpoint.intervall=30s"});
   ASSERT_FALSE(wrong);
@@ -73,7 +73,7 @@ TEST(Mapping, follows_the_command_line) {
 
 TEST(Mapping, guesses_a_load_of_half_the_capacity) {
   const Mapping mapping = TestJob().imported();
-  EXPECT_EQ(choice_of(mapping, "engine.costs.per_record").basis, Basis::kGuessed);
+  EXPECT_EQ(choice_of(mapping, "engine.costs.per_record").basis, config::Basis::kGuessed);
   EXPECT_EQ(barrier::utilisation_of(mapping.scenario).percent(), 50u);
 }
 

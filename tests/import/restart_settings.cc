@@ -34,7 +34,7 @@ TEST(RestartSettings, are_read_from_the_description_in_any_locale) {
 
 TEST(RestartSettings, take_the_attempts_of_an_exponential_delay_from_the_configuration) {
   TestJob job{.restart_strategy = kExponential};
-  EXPECT_EQ(choice_of(job.imported(), "engine.restart.attempts").basis, Basis::kGuessed);
+  EXPECT_EQ(choice_of(job.imported(), "engine.restart.attempts").basis, config::Basis::kGuessed);
   EXPECT_TRUE(names(job.imported(), "attempts-before-reset-backoff"));
   job.options["restart-strategy.exponential-delay.attempts-before-reset-backoff"] = "3";
   EXPECT_EQ(pipeline::engine_of(job.imported().scenario).restart.attempts, 3u);

@@ -8,17 +8,18 @@ namespace wavetank::imports {
 namespace {
 
 TEST(Secrets, are_removed_from_text) {
-  EXPECT_EQ(redact("s3://id:hunter2@bucket/chk"), "s3://******@bucket/chk");
-  EXPECT_EQ(redact("user:hun@ter2@host:8081"), "******@host:8081");
-  EXPECT_EQ(redact("jdbc:x://db?user=a&Password=hunter2&ssl=true"), "jdbc:x://db?user=a&Password=******&ssl=true");
-  EXPECT_EQ(redact("options:{'secret-key' = 'hunter 2', topic=a}"), "options:{'secret-key' =******, topic=a}");
+  EXPECT_EQ(secrets::redact("s3://id:hunter2@bucket/chk"), "s3://******@bucket/chk");
+  EXPECT_EQ(secrets::redact("user:hun@ter2@host:8081"), "******@host:8081");
+  EXPECT_EQ(secrets::redact("jdbc:x://db?user=a&Password=hunter2&ssl=true"),
+            "jdbc:x://db?user=a&Password=******&ssl=true");
+  EXPECT_EQ(secrets::redact("options:{'secret-key' = 'hunter 2', topic=a}"), "options:{'secret-key' =******, topic=a}");
   for (const char* text :
        {R"({"password":"hunter2"})", R"({'token': 'hunter2'})", "jdbc:x://db;password={a;hunter2};x=1",
         "job --password hunter2", "Calc(select=[AES_DECRYPT(f(x), 'hunter2') AS y])"})
-    EXPECT_FALSE(contains(redact(text), "hunter2")) << text;
+    EXPECT_FALSE(contains(secrets::redact(text), "hunter2")) << text;
   for (const char* plain : {"tokenize: Writer", "Calc(select=[token, password])", "Source: a@prod", "auth events",
                             "job --topic orders", "Calc(where=[(kind = 'a')])"})
-    EXPECT_EQ(redact(plain), plain);
+    EXPECT_EQ(secrets::redact(plain), plain);
 }
 
 TEST(Secrets, are_removed_from_responses) {
@@ -27,9 +28,9 @@ TEST(Secrets, are_removed_from_responses) {
         R"({"execution-config": {"user-config": {"db": "hunter2"}}})",
         R"({"exceptionHistory": {"entries": [{"stacktrace": "login hunter2 failed"}]}})",
         R"({"description": "Scan(password=&quot;a; hunter2&quot;), x"})", R"({"echo": "Bearer hunter2-token"})"}) {
-    const Result<Json> response = Json::parse(text, "here");
+    const Result<config::Json> response = config::Json::parse(text, "here");
     ASSERT_TRUE(response);
-    EXPECT_FALSE(contains(redact(*response, {"hunter2-token"}).dump(), "hunter2"));
+    EXPECT_FALSE(contains(redact_response(*response, {"hunter2-token"}).dump(), "hunter2"));
   }
 }
 

@@ -95,7 +95,7 @@ TEST(Settings, name_checkpoints_that_keep_failing) {
 TEST(Settings, by_default_are_guesses_without_a_version) {
   const TestJob job{.version = ""};
   for (const char* key : {"engine.profile", "engine.restart.strategy", "engine.heartbeat.timeout"})
-    EXPECT_EQ(choice_of(job.imported(), key).basis, Basis::kGuessed) << key;
+    EXPECT_EQ(choice_of(job.imported(), key).basis, config::Basis::kGuessed) << key;
   const Mapping old = job.imported({"flink_version=1.12.7"});
   EXPECT_EQ(pipeline::engine_of(old.scenario).profile, "flink-1.12");
   EXPECT_EQ(choice_of(old, "engine.restart.strategy").value, "fixed");
@@ -105,7 +105,7 @@ TEST(Settings, mark_the_incremental_state_size_of_an_old_flink_as_a_lower_bound)
   TestJob job{.version = "1.12.7", .options = {{"state.backend", "rocksdb"}, {"state.backend.incremental", "true"}}};
   job.checkpoints("", R"("state_size": 5000000)");
   const Mapping mapping = job.imported();
-  EXPECT_EQ(choice_of(mapping, "job.state").basis, Basis::kGuessed);
+  EXPECT_EQ(choice_of(mapping, "job.state").basis, config::Basis::kGuessed);
   EXPECT_TRUE(names(mapping, "the full state size"));
 }
 

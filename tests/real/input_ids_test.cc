@@ -5,8 +5,8 @@
 #include <fmt/ranges.h>
 #include <gtest/gtest.h>
 
+#include "io/records/base64.h"
 #include "real/proxy/service_protocol.h"
-#include "verify/sources/base64.h"
 
 namespace wavetank::real {
 namespace {
@@ -32,7 +32,7 @@ TEST(InputIds, an_id_is_found_once_in_any_encoding_and_wherever_the_read_ends) {
   const InputIds ids = numbered_ids("o-");
   for (const std::string padding : {"", " ", "  "}) {
     const std::string plain = padding + R"({"order": "o-12", "note": "foo-1 o-1x"})";
-    const std::string encoded = verify::encode_base64(plain);
+    const std::string encoded = records::encode_base64(plain);
     // A length before the base64 may itself be one of its letters.
     for (const std::string& body : {plain, encoded, "H" + encoded, "xH" + encoded, "PUB" + encoded})
       for (size_t split = 0; split <= body.size(); ++split)
@@ -58,7 +58,7 @@ TEST(InputIds, a_small_number_counts_only_after_the_name_of_its_field) {
   for (const char* text :
        {R"({"id":7,"amount":14})", "({'id': 7, 'amount': 14},)", "GET /?ID=7&n=14 HTTP/1.1", R"("{\"id\": \"7\"}")"}) {
     EXPECT_EQ(inputs_in_reads(ids, {text}), FoundInputs{7}) << text;
-    EXPECT_EQ(inputs_in_reads(ids, {verify::encode_base64(text) + "\n"}), FoundInputs{7}) << text;
+    EXPECT_EQ(inputs_in_reads(ids, {records::encode_base64(text) + "\n"}), FoundInputs{7}) << text;
   }
   EXPECT_EQ(inputs_in_reads(ids, {R"({"client_id":5,"paid":6,"id":"3f2a-77","id":1207} 7 )"}), FoundInputs());
 }

@@ -10,7 +10,6 @@
 #include "real/kafka/steps.h"
 #include "real/kafka/wire.h"
 #include "real/world/abandon.h"
-#include "systems/built_in.h"
 #include "tests/real/example_wire.h"
 
 namespace wavetank::real {
@@ -105,18 +104,6 @@ TEST(Description, a_version_that_the_definitions_lack_is_named_but_not_decoded) 
   const Exchange request = KafkaConnection().read(false, request_header(8, 99, 5) + wire_text("billing"));
   EXPECT_EQ(request.api, "OffsetCommit");
   EXPECT_FALSE(request.decoded);
-}
-
-TEST(ProtocolSteps, the_models_know_both_names_of_each_step_of_a_commit) {
-  for (const std::string_view name : {"barrier", "kafka-consumer", "kafka-streams"}) {
-    const Vocabulary& vocabulary = std::ranges::find(systems::built_in_systems(), name, &SystemKind::name)->vocabulary;
-    std::set<std::string_view> apis;
-    for (const ProtocolStep& step : protocol_steps(vocabulary)) {
-      EXPECT_TRUE(apis.insert(step.api).second) << step.request;
-      EXPECT_TRUE(step.reply.empty() || vocabulary.find_message(message_type(step.reply)) != nullptr) << step.reply;
-    }
-    for (const char* api : {"Produce", "OffsetCommit", "EndTxn"}) EXPECT_TRUE(apis.contains(api)) << name;
-  }
 }
 
 }  // namespace

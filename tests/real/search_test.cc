@@ -8,7 +8,6 @@
 #include "real/search/confirmation.h"
 #include "real/search/outages.h"
 #include "scenarios/suite/real_search.h"
-#include "systems/pipeline/spec.h"
 #include "tests/real/searched_job.h"
 
 namespace wavetank::real {
@@ -103,7 +102,7 @@ TEST(StandardSet, the_input_of_a_reproducer_outlasts_its_fault) {
   const scenarios::Scenario scenario =
       scenario_with(subject, trial_named(trials_of(subject), "a worker is paused at an EndTxn"), 50_s);
   EXPECT_GT(scenario.faults.faults.front().trigger.since, subject.profile.first_commit);
-  EXPECT_GT(pipeline::workload_of(scenario).duration, scenario.faults.faults.front().trigger.since + 50_s);
+  EXPECT_GT(scenario.system->duration(), scenario.faults.faults.front().trigger.since + 50_s);
 }
 
 TEST(SearchAgenda, a_trial_with_orders_of_its_own_is_combined_most) {
@@ -198,7 +197,8 @@ TEST(SearchVerdict, a_streams_group_or_a_share_group_cannot_pass) {
 
 TEST(RejectFault, an_error_that_no_broker_could_give_is_refused) {
   const auto complaint = [](const std::string& settings) {
-    const scenarios::ReadResult read = read_job(kSearchedJob + ("faults: [{at: 1s, reject: {" + settings + "}}]"));
+    const scenarios::ReadResult read =
+        read_application(searched_application() + ("faults: [{at: 1s, reject: {" + settings + "}}]"));
     return read.scenario ? "" : read.problems.front().message;
   };
   EXPECT_EQ(complaint("type: Produce, error: NOT_ENOUGH_REPLICAS"), "");

@@ -5,25 +5,23 @@
 #include <string>
 #include <vector>
 
-#include "real/job/experiment.h"
+#include "real/application/experiment.h"
 #include "real/search/generator.h"
+#include "real/spec/application.h"
 #include "scenarios/text/reader.h"
-#include "systems/built_in.h"
+#include "tests/where.h"
 
 namespace wavetank::real {
 
-inline scenarios::ReadResult read_job(const std::string& text) {
-  return scenarios::read_scenario_text(systems::built_in_systems(), "job.yaml", text);
+inline scenarios::ReadResult read_application(const std::string& text) {
+  return scenarios::read_scenario_text({&application_kind(), 1}, "orders.yaml", text);
 }
 
-inline constexpr const char* kSearchedJob = R"(version: 1
-name: orders
-system: kafka-consumer
-cluster: {workers: {count: 1}}
-job: {sources: {orders: {partitions: 4}}, sinks: {shipments: {from: orders}}}
-workload: {rate: 20/s, duration: 8s}
-real: {worker: {command: [app]}, database: {command: [db]}}
-)";
+inline std::string searched_application() {
+  return std::string("version: 1\nname: orders\nsystem: application\nworkers: {command: [app]}\n") +
+         "services: {database: {command: [db], port: 5432}}\n" + "inputs: {orders: {file: '" + kSourceFolder +
+         "/examples/clients/orders.jsonl', records: 160, unique: id, rate: 20/s}}\n";
+}
 
 /// Eight seconds with one input record in each, which takes three requests to the database.
 inline Record transactional_record(const char* acks) {
@@ -49,8 +47,9 @@ inline Record transactional_record(const char* acks) {
   return record;
 }
 
-inline SearchSubject transactional_subject(const char* acks = "-1") {
-  SearchSubject subject{read_job(kSearchedJob).scenario.value_or(scenarios::Scenario()),
+inline SearchSubject transactional_subject(
+    const char* acks = "-1", const scenarios::ReadResult& read = read_application(searched_application())) {
+  SearchSubject subject{read.scenario.value_or(scenarios::Scenario()),
                         profile_of(transactional_record(acks), {}, 45_s)};
   subject.profile.in_group = true;
   subject.profile.rate = 20;
@@ -67,9 +66,10 @@ inline Trial trial_named(const std::vector<Trial>& trials, const std::string& de
 
 /// Why the reproducer of the trial would not read back or run; "" if it would.
 inline std::string complaint_about(const SearchSubject& subject, const Trial& trial) {
-  const scenarios::ReadResult read = read_job(scenarios::write_scenario(scenario_with(subject, trial, 10_s)));
+  const scenarios::ReadResult read = read_application(scenarios::write_scenario(scenario_with(subject, trial, 10_s)));
   if (!read.scenario) return read.problems.front().message;
-  const std::vector<scenarios::Problem> problems = job_experiment(*read.scenario)->problems(true);
+  const ApplicationRun run;
+  const std::vector<scenarios::Problem> problems = application_experiment(*read.scenario, run)->problems(true);
   return problems.empty() ? "" : problems.front().message;
 }
 

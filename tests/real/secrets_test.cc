@@ -7,12 +7,12 @@
 #include <filesystem>
 #include <fstream>
 
+#include "io/secrets/credentials.h"
 #include "real/application/experiment.h"
 #include "real/host/sandbox.h"
 #include "real/record/file.h"
 #include "real/spec/application.h"
 #include "scenarios/suite/reproducer.h"
-#include "scenarios/text/credentials.h"
 #include "scenarios/text/reader.h"
 #include "scenarios/text/real_section.h"
 #include "scenarios/text/secrets_from.h"
@@ -59,12 +59,12 @@ class SecretsTest : public testing::Test {
 TEST(Credentials, are_found_in_connection_strings_and_options_for_keys) {
   for (const std::string text : {"app:hunter@tcp(db:3306)/shop", "jdbc:oracle:thin:scott/hunter@db:1521/x",
                                  "https://hunter@host/1", "--stripe-key=hunter", "postgres://app:123/hunter@db/x"}) {
-    const std::vector<scenarios::SecretPart> parts = scenarios::credentials_in(text);
+    const std::vector<secrets::SecretPart> parts = secrets::credentials_in(text);
     ASSERT_EQ(parts.size(), 1U) << text;
     EXPECT_TRUE(text.substr(parts[0].begin, parts[0].size).ends_with("hunter")) << text;
   }
   for (const char* text : {"--partition-key=id", "postgres://app@db:5432/x", "jdbc:oracle:thin:@db:1521/x", "a@b:25"})
-    EXPECT_TRUE(scenarios::credentials_in(text).empty()) << text;
+    EXPECT_TRUE(secrets::credentials_in(text).empty()) << text;
 }
 
 TEST_F(SecretsTest, a_reproducer_and_its_own_reproducer_take_their_secrets_from_the_scenario) {

@@ -188,7 +188,7 @@ TEST_F(StoresTest, a_resumed_search_notices_a_library_outside_the_folder_of_its_
 }
 
 TEST_F(StoresTest, json_survives_encoding_as_avro_and_what_does_not_fit_is_named) {
-  const auto schema = *verify::AvroSchema::parse({R"({"type": "record", "name": "r", "fields": [
+  const auto schema = *records::AvroSchema::parse({R"({"type": "record", "name": "r", "fields": [
       {"name": "a", "type": {"type": "array", "items": ["null", "boolean", "int", "double", "bytes"]}},
       {"name": "m", "type": {"type": "map", "values": {"type": "enum", "name": "e", "symbols": ["X", "Y"]}}, "default": {}},
       {"name": "d", "type": {"type": "bytes", "logicalType": "decimal", "precision": 9, "scale": 2}}]})"});

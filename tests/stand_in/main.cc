@@ -4,8 +4,8 @@
 
 #include <cstdlib>
 
-#include "program/commands.h"
-#include "program/real_runs.h"
+#include "program/tester/commands.h"
+#include "program/tester/real_runs.h"
 #include "supervisor/supervisor.h"
 #include "tests/stand_in/programs.h"
 
@@ -48,5 +48,6 @@ int main(int argc, char** argv) {
   cli::use_real_options({.kafka = {.version = "stand-in"},
                          .platforms = {real::stand_in::in_memory, real::stand_in::in_memory},
                          .combinations = std::getenv("STAND_IN_COMBINES") != nullptr});
-  return cli::run_program(cli::built_in_program(), argc, argv);
+  const cli::Program program = cli::tester_program();
+  return cli::run_program(program, argc, argv);
 }

@@ -19,11 +19,11 @@ class Comparing : public testing::Test {
  protected:
   Comparing() { options.temp_dir = testing::TempDir(); }
   /// `csv` must outlive the source.
-  Source source_of(std::string_view csv) { return {"rows", event_files::memory_stream(csv), options, control}; }
+  Source source_of(std::string_view csv) { return {"rows", records::memory_stream(csv), options, control}; }
 
   Options options;
-  Control control;
-  const GroupOffsets no_offsets;
+  records::Control control;
+  const records::GroupOffsets no_offsets;
 };
 
 TEST_F(Comparing, ids_are_joined_in_many_passes_from_disk) {
@@ -82,8 +82,8 @@ TEST_F(Comparing, a_count_between_the_bounds_allows_any_sum_and_a_count_at_a_bou
   layout.learn_types(columns, {});
   const auto row = [](std::string_view sum, std::string_view count) {
     std::string cells;
-    append_cell(sum, cells);
-    append_cell(count, cells);
+    records::append_cell(sum, cells);
+    records::append_cell(count, cells);
     return cells;
   };
   const ValueComparer values(layout);

@@ -4,8 +4,8 @@
 #include <array>
 
 #include "env/escape.h"
+#include "io/records/cells.h"
 #include "verify/ids/join.h"
-#include "verify/sources/cells.h"
 #include "verify/sources/type_remarks.h"
 #include "verify/verify.h"
 #include "wavetank/check.h"
@@ -56,7 +56,7 @@ class RangeBuilder {
   std::vector<Range> finish() {
     for (size_t partition = 0; partition < open_.size(); ++partition) close(static_cast<uint32_t>(partition));
     for (Range& range : ranges_)
-      for (std::string* id : {&range.first_id, &range.last_id}) *id = escape::valid_utf8(joined_cells(*id));
+      for (std::string* id : {&range.first_id, &range.last_id}) *id = escape::valid_utf8(records::joined_cells(*id));
     return std::move(ranges_);
   }
 
@@ -120,7 +120,7 @@ OutputResult output_ranges(const Side& output, const RetainedInput& retained, co
   return result;
 }
 
-Result<void> add_in_parallel(OutputResult& sum, Control& control, const std::function<OutputResult()>& first,
+Result<void> add_in_parallel(OutputResult& sum, records::Control& control, const std::function<OutputResult()>& first,
                              const std::function<OutputResult()>& second) {
   std::array<OutputResult, 2> parts;
   Result<void> done = control.in_parallel([&] { return parts[0] = first(), Result<void>(); },
@@ -172,11 +172,11 @@ Dataset all_of_them(const std::vector<Dataset>& datasets) {
 
 }  // namespace
 
-Result<Verification> verify_by_id(const Options& options, Control& control) {
+Result<Verification> verify_by_id(const Options& options, records::Control& control) {
   Source input_source(all_of_them(options.inputs), options, control);
   Source output_source(all_of_them(options.outputs), options, control);
   for (Source* source : {&input_source, &output_source}) source->keep_possible_headers();
-  const Result<GroupOffsets> committed = take_snapshot({&input_source}, {&output_source}, options, control);
+  const Result<records::GroupOffsets> committed = take_snapshot({&input_source}, {&output_source}, options, control);
   if (!committed) return tl::unexpected(committed.error());
   SpillStore store(options, control);
   Side input(Side::Role::kInput, input_source, store, options);
@@ -184,7 +184,7 @@ Result<Verification> verify_by_id(const Options& options, Control& control) {
   Result<void> done = control.in_parallel([&] { return input.read(*committed); }, [&] { return output.read({}); });
   if (!done) return tl::unexpected(done.error());
   if ((options.from || options.until) && input.records() > 0 && input.timeline.timeline().buckets.empty())
-    return event_files::invalid("--from and --until need the times of the input", "name the field with --time");
+    return records::invalid("--from and --until need the times of the input", "name the field with --time");
 
   Verification verification{.method = Method::kId, .inputs = {input_source.summary()}};
   OutputResult result{.source = output_source.summary(),
@@ -196,7 +196,7 @@ Result<Verification> verify_by_id(const Options& options, Control& control) {
                       .clock = options.written_at.empty() ? output_source.clock() : OutputClock::kWritten,
                       .timeline = input.timeline.timeline()};
   add(result, {.timeline = output.timeline.timeline()});
-  control.begin(Control::Phase::kComparing, kSpillPartitions);
+  control.begin(records::Control::Phase::kComparing, kSpillPartitions);
   std::atomic<size_t> next = 0;
   const auto join = [&] { return join_ids(input, output, next, {options, store.working_memory(), control}); };
   done = add_in_parallel(result, control, join, join);

@@ -5,13 +5,13 @@
 #include <bit>
 #include <utility>
 
-#include "oracle/events/text.h"
+#include "io/records/text/text.h"
 #include "verify/sources/folder_values.h"
 #include "verify/sources/type_remarks.h"
 
 namespace wavetank::verify {
 
-using event_files::DateOrder;
+using records::DateOrder;
 
 ContentHasher::ContentHasher(Source& source, size_t first, const Options& options)
     : source_(source),
@@ -26,38 +26,40 @@ ContentHasher::ContentHasher(Source& source, size_t first, const Options& option
 }
 
 Result<uint64_t> ContentHasher::hash_typed(size_t field, std::string_view text) {
-  if (types_[field] == ValueType::kText || text.empty()) return hash_text(text);
+  if (types_[field] == ValueType::kText || text.empty()) return records::hash_text(text);
   if (types_[field] == ValueType::kBoolean)
-    return hash_text(short_boolean_in(text).empty() ? text : short_boolean_in(text));
+    return records::hash_text(records::short_boolean_in(text).empty() ? text : records::short_boolean_in(text));
   if (types_[field] == ValueType::kTime)
-    if (const std::string distant = distant_time(text, date_order_); !distant.empty()) return hash_text(distant);
+    if (const std::string distant = records::distant_time(text, date_order_); !distant.empty())
+      return records::hash_text(distant);
   if (types_[field] == ValueType::kTime)
     return source_.time_in(first_ + field).map([](Time time) { return mix64(static_cast<uint64_t>(time.ns)); });
   if (!numbers_[field]) numbers_[field].emplace(source_.column_options());
   const Result<std::string_view> plain = numbers_[field]->rewrite(without_padding(text));
   if (!plain) return source_.error_in(first_ + field, plain.error());
-  return hash_text(speller_.narrowed(*plain));
+  return records::hash_text(speller_.narrowed(*plain));
 }
 
 uint64_t ContentHasher::hash_untyped(std::string_view text, uint8_t& forms) {
-  using Status = event_files::Date::Status;
+  using Status = records::Date::Status;
   constexpr size_t kShortestDate = 8;
-  if (text.empty()) return hash_text(text);
-  if (is_plain_number(text) || !special_number(text).empty())
-    return forms |= kNumber, hash_text(speller_.narrowed(text));
-  if (event_files::parse_number(text)) {
+  if (text.empty()) return records::hash_text(text);
+  if (records::is_plain_number(text) || !records::special_number(text).empty())
+    return forms |= kNumber, records::hash_text(speller_.narrowed(text));
+  if (records::parse_number(text)) {
     forms |= std::ranges::all_of(text, is_digit) ? kPadded : kLocalNumber;
-    return hash_text(text);
+    return records::hash_text(text);
   }
-  const event_files::Date date = text.size() < kShortestDate
-                                     ? event_files::Date{}
-                                     : event_files::parse_date(text, date_order_, date_order_ != DateOrder::kUnknown);
+  const records::Date date = text.size() < kShortestDate
+                                 ? records::Date{}
+                                 : records::parse_date(text, date_order_, date_order_ != DateOrder::kUnknown);
   if (date.status == Status::kValid) return forms |= kDate, mix64(static_cast<uint64_t>(date.ns));
-  if (date.status == Status::kOutOfRange) return forms |= kDate, hash_text(distant_time(text, date_order_));
-  if (!boolean_in(text).empty()) return forms |= kBoolean, hash_text(boolean_in(text));
+  if (date.status == Status::kOutOfRange)
+    return forms |= kDate, records::hash_text(records::distant_time(text, date_order_));
+  if (!records::boolean_in(text).empty()) return forms |= kBoolean, records::hash_text(records::boolean_in(text));
   const bool ambiguous = date.status == Status::kAmbiguous || date.status == Status::kShortYear;
-  forms |= ambiguous ? kAmbiguousDate : short_boolean_in(text).empty() ? kOther : kLetter;
-  return hash_text(text);
+  forms |= ambiguous ? kAmbiguousDate : records::short_boolean_in(text).empty() ? kOther : kLetter;
+  return records::hash_text(text);
 }
 
 std::optional<Remark> ContentHasher::doubt_beside(const ContentHasher& other) const {
@@ -96,23 +98,23 @@ Result<uint64_t> ContentHasher::content_of(const SourceRecord& record, std::stri
   uint64_t blanks = 0;
   uint64_t spaces = 0;
   for (size_t i = 0; i < types_.size(); ++i) {
-    const event_files::Field& field = record.fields[first_ + i];
-    if (field.kind == event_files::Field::Kind::kText && field.text.empty()) {
+    const records::Field& field = record.fields[first_ + i];
+    if (field.kind == records::Field::Kind::kText && field.text.empty()) {
       blanks ^= uint64_t{1} << (i % 4);
       saw_bare_blank_ |= !field.quoted;
     }
-    const std::string_view text = event_files::strip(field.text);
+    const std::string_view text = records::strip(field.text);
     const bool is_text = types_[i].value_or(ValueType::kText) == ValueType::kText;
     if (const size_t count = is_text ? spellings_.add_spaces(i, id, field) : 0; count > 0 && field.trimmed == 0)
       spaces += 1 + count + 16 * static_cast<size_t>(text.empty() ? 0 : text.data() - field.text.data()) + 37 * i;
     Result<uint64_t> hash = !types_[i]             ? hash_untyped(speller_.nested(text), forms_[i])
-                            : record.may_be_header ? hash_text(text)
+                            : record.may_be_header ? records::hash_text(text)
                                                    : hash_typed(i, text);
     if (!hash) return hash;
     values = mix64(values) + *hash;
     spellings_.add_narrowed(i, speller_);
-    if (types_[i] || !is_plain_number(text)) continue;
-    if (field.quoted) spelling = mix64(spelling) + hash_text(text);
+    if (types_[i] || !records::is_plain_number(text)) continue;
+    if (field.quoted) spelling = mix64(spelling) + records::hash_text(text);
     spellings_.add_value(i, id, text, speller_.number(text), !field.quoted && !record.json.empty());
   }
   constexpr uint64_t kTopBit = uint64_t{1} << 63;

@@ -5,7 +5,7 @@
 #include <optional>
 #include <vector>
 
-#include "verify/sources/cells.h"
+#include "io/records/cells.h"
 #include "verify/sources/source.h"
 #include "verify/sources/spelling_log.h"
 
@@ -48,11 +48,11 @@ class ContentHasher {
   Source& source_;
   size_t first_;
   const Options& options_;
-  event_files::DateOrder date_order_;
+  records::DateOrder date_order_;
   std::vector<uint8_t> forms_;  // that each field had
   std::vector<std::optional<ValueType>> types_;
-  std::vector<std::optional<PlainNumbers>> numbers_;
-  Speller speller_;
+  std::vector<std::optional<records::PlainNumbers>> numbers_;
+  records::Speller speller_;
   SpellingLog spellings_;
   bool saw_bare_blank_ = false;
 };

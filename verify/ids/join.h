@@ -8,7 +8,7 @@ namespace wavetank::verify {
 struct JoinSettings {
   const Options& options;
   uint64_t memory;  ///< for the hash table of one thread
-  Control& control;
+  records::Control& control;
 };
 
 /// Takes partitions from `next` until none is left, marks the records that are wrong on both sides, and returns the

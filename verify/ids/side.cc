@@ -5,7 +5,7 @@
 #include <new>
 
 #include "env/escape.h"
-#include "verify/sources/cells.h"
+#include "io/records/cells.h"
 
 namespace wavetank::verify {
 namespace {
@@ -57,7 +57,7 @@ Side::Side(Role role, Source& source, SpillStore& store, const Options& options)
                  .time = has_time_field_ ? time : options.time});
 }
 
-Result<void> Side::read(const GroupOffsets& committed) {
+Result<void> Side::read(const records::GroupOffsets& committed) {
   PendingInput pending(committed, source_);
   for (SourceRecord record;;) {
     const Result<bool> more = source_.next(record);
@@ -72,14 +72,14 @@ Result<void> Side::read(const GroupOffsets& committed) {
 std::string_view Side::id_of(const SourceRecord& record) {
   if (id_fields_ == 1) return record.fields.front().text;
   joined_.clear();
-  for (const event_files::Field& field : record.fields.first(id_fields_)) append_cell(field.text, joined_);
+  for (const records::Field& field : record.fields.first(id_fields_)) records::append_cell(field.text, joined_);
   return joined_;
 }
 
 Result<void> Side::add(const SourceRecord& record, PendingInput& pending) {
   const bool input = role_ == Role::kInput;
   const std::string_view id = id_of(record);
-  IdEntry entry{hash_text(id), records_ << 2, record.timestamp};
+  IdEntry entry{records::hash_text(id), records_ << 2, record.timestamp};
   Time event_time = record.timestamp;
   if (has_time_field_ && !record.may_be_header) {
     const Result<Time> time = source_.time_in(record.fields.size() - 1);
@@ -89,7 +89,7 @@ Result<void> Side::add(const SourceRecord& record, PendingInput& pending) {
     if (!input || entry.time == Time::never()) entry.time = *time;
   }
   if (record.partition >= known_partitions_) {
-    if (known_partitions_ == 0 && !options_.redact) example = escape::excerpt(joined_cells(id));
+    if (known_partitions_ == 0 && !options_.redact) example = escape::excerpt(records::joined_cells(id));
     known_partitions_ = record.partition + 1;
     if (source_.is_trimmed(record.partition) && entry.time != Time::never())
       retained_since = std::max(retained_since.value_or(entry.time), entry.time);

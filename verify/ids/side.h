@@ -73,7 +73,7 @@ class Side {
   Side(Role role, Source& source, SpillStore& store, const Options& options);
 
   /// Reads the whole source and keeps the records of this shard.
-  Result<void> read(const GroupOffsets& committed);
+  Result<void> read(const records::GroupOffsets& committed);
 
   uint64_t entries(size_t partition) const { return streams_[partition].bytes() / entry_bytes_; }
   /// Calls `visit` with the entries of one spill partition, block by block, in the order of reading.

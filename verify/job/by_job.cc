@@ -10,6 +10,7 @@
 #include "engine/operators/keyed_types.h"
 #include "engine/operators/log_source.h"
 #include "env/calendar.h"
+#include "io/records/database.h"
 #include "systems/advice/settings.h"
 #include "verify/job/job_input.h"
 #include "verify/rows/comparison.h"
@@ -21,14 +22,14 @@ namespace wavetank::verify {
 namespace {
 
 using engine::VertexKind;
-using event_files::invalid;
 using oracle::ExpectedSink;
+using records::invalid;
 
 /// The first columns of the file that `run --rows` writes. It has all sinks, and the late records too.
 constexpr std::array<std::string_view, 6> kSimulatedColumns = {"sink", "partition", "key", "time", "value", "late"};
 
 /// The rows of a sink as CSV. With `ended`, the input has ended, so no window is open.
-class SinkRows final : public event_files::ByteStream {
+class SinkRows final : public records::ByteStream {
  public:
   SinkRows(const oracle::ExpectedRows& rows, std::vector<engine::ColumnRef> columns, const JobInput& input, bool ended)
       : rows_(rows), columns_(std::move(columns)), input_(input), ended_(ended) {
@@ -51,10 +52,10 @@ class SinkRows final : public event_files::ByteStream {
   std::string cell(const engine::Column& column, int64_t value) const {
     if (value == engine::kNull) return "";
     if (column.type == engine::ColumnType::kTime) return to_iso8601(value);
-    if (column.type == engine::ColumnType::kText) return sql_name(engine::format_cell(column, value));
+    if (column.type == engine::ColumnType::kText) return records::sql_name(engine::format_cell(column, value));
     const bool integer = column.type == engine::ColumnType::kInteger;
     const std::string* const key = integer ? input_.text_of_key(static_cast<uint64_t>(value)) : nullptr;
-    return key != nullptr ? sql_name(*key) : engine::format_cell(column, value);
+    return key != nullptr ? records::sql_name(*key) : engine::format_cell(column, value);
   }
 
   const oracle::ExpectedRows& rows_;
@@ -169,11 +170,11 @@ std::string count_column_of(const engine::JobSpec& job) {
 
 class JobVerification {
  public:
-  JobVerification(const Job& job, const JobInput& input, const Options& options, Control& control)
+  JobVerification(const Job& job, const JobInput& input, const Options& options, records::Control& control)
       : job_(job), input_(input), options_(options), control_(control) {}
 
   Result<void> evaluate() {
-    control_.begin(Control::Phase::kQuerying, 0);
+    control_.begin(records::Control::Phase::kQuerying, 0);
     engine::JobSpec bound = job_.spec;
     bound.decimals = input_.decimals();
     if (const std::vector<engine::JobProblem> problems = engine::bind_schemas(bound); !problems.empty())
@@ -255,7 +256,7 @@ class JobVerification {
   const Job& job_;
   const JobInput& input_;
   const Options& options_;
-  Control& control_;
+  records::Control& control_;
   Sinks all_;
   Sinks committed_;  // empty without pending input
 };
@@ -289,7 +290,7 @@ Job job_of(scenarios::Scenario scenario) {
   return job;
 }
 
-Result<Verification> verify_by_job(const Job& job, const Options& options, Control& control) {
+Result<Verification> verify_by_job(const Job& job, const Options& options, records::Control& control) {
   const Result<std::vector<Dataset>> inputs = named_after(job.spec, VertexKind::kSource, options.inputs);
   const Result<std::vector<Dataset>> outputs = named_after(job.spec, VertexKind::kSink, options.outputs);
   if (!inputs || !outputs) return tl::unexpected(inputs ? outputs.error() : inputs.error());
@@ -302,7 +303,7 @@ Result<Verification> verify_by_job(const Job& job, const Options& options, Contr
     input_sources.push_back(&sources.emplace_back(dataset, readings.back(), control));
   }
   for (const Dataset& dataset : *outputs) output_sources.push_back(&sources.emplace_back(dataset, options, control));
-  const Result<GroupOffsets> committed = take_snapshot(input_sources, output_sources, options, control);
+  const Result<records::GroupOffsets> committed = take_snapshot(input_sources, output_sources, options, control);
   if (!committed) return tl::unexpected(committed.error());
 
   Verification verification{.method = Method::kJob};

@@ -9,13 +9,13 @@
 #include "engine/expression/expression.h"
 #include "engine/operators/keyed_types.h"
 #include "engine/operators/log_source.h"
+#include "io/records/cells.h"
 #include "systems/pipeline/workload/file_fields.h"
-#include "verify/sources/cells.h"
 
 namespace wavetank::verify {
 namespace {
 
-using event_files::invalid;
+using records::invalid;
 
 constexpr int kFloatDecimals = 9;
 enum HeadField : uint8_t { kKeyField, kTimeField, kValueField };
@@ -86,12 +86,12 @@ std::optional<Duration> only_tumbling_window(const engine::JobSpec& job) {
   return engine::window_length(*window);
 }
 
-JobInput::JobInput(const Job& job, const GroupOffsets& committed, const Options& options)
+JobInput::JobInput(const Job& job, const records::GroupOffsets& committed, const Options& options)
     : job_(job), committed_(committed), options_(options), decimals_(engine::decimals_of(job.spec)) {}
 
 Result<int64_t> JobInput::scaled(Decimal value) {
   rounded_ += value.decimals > most_decimals_ ? 1 : 0;
-  value = event_files::rounded_to(value, most_decimals_);
+  value = records::rounded_to(value, most_decimals_);
   const auto too_large = invalid("the sum of the values does not fit in 64 bits", "set workload.decimals lower");
   for (; decimals_ < value.decimals; ++decimals_) {
     total_ *= 10;
@@ -106,12 +106,11 @@ Result<int64_t> JobInput::scaled(Decimal value) {
   return *units;
 }
 
-Result<engine::Record> JobInput::head_of(const SourceRecord& record, Source& source,
-                                         event_files::NumberColumn* values) {
+Result<engine::Record> JobInput::head_of(const SourceRecord& record, Source& source, records::NumberColumn* values) {
   engine::Record head{};
   const std::string_view key = record.fields[kKeyField].text;
-  const std::optional<uint64_t> number = event_files::plain_integer(key);
-  head.key = number ? *number : hash_text(key);
+  const std::optional<uint64_t> number = records::plain_integer(key);
+  head.key = number ? *number : records::hash_text(key);
   if (!number && keys_.try_emplace(head.key, key).second) bytes_ += 100 + key.size();
   const Result<Time> time = source.time_in(kTimeField);
   if (!time) return tl::unexpected(time.error());
@@ -122,8 +121,8 @@ Result<engine::Record> JobInput::head_of(const SourceRecord& record, Source& sou
   head.time_ns = time->ns;
   Result<Decimal> value = Decimal(1);
   if (values != nullptr) {
-    const event_files::Field& field = record.fields[kValueField];
-    if (field.kind == event_files::Field::Kind::kMissing && source.summary().records == 1 && !record.deleted)
+    const records::Field& field = record.fields[kValueField];
+    if (field.kind == records::Field::Kind::kMissing && source.summary().records == 1 && !record.deleted)
       return source.missing_field(kValueField);
     value = record.deleted && field.text.empty() ? Decimal(0) : values->parse(field.text);
   }
@@ -151,7 +150,7 @@ Result<void> JobInput::read(const engine::VertexSpec& vertex, Source& source) {
   const size_t first_part = parts_.size();
   const size_t first_field = columns->fields.size() - columns->read.size();
   PendingInput pending(committed_, source);
-  std::optional<event_files::NumberColumn> values;
+  std::optional<records::NumberColumn> values;
   std::vector<pipeline::FieldParser> parsers;
   for (SourceRecord record;;) {
     const Result<bool> more = source.next(record);

@@ -22,7 +22,7 @@ struct Job {
 class JobInput {
  public:
   /// All arguments must outlive this object.
-  JobInput(const Job& job, const GroupOffsets& committed, const Options& options);
+  JobInput(const Job& job, const records::GroupOffsets& committed, const Options& options);
 
   /// Reads the records of the source `vertex`. Columns that its workload generates are read from fields of their
   /// names. Fails if the rows and their evaluation would exceed `options.memory`.
@@ -47,11 +47,11 @@ class JobInput {
     size_t committed = 0;
   };
 
-  Result<engine::Record> head_of(const SourceRecord& record, Source& source, event_files::NumberColumn* values);
+  Result<engine::Record> head_of(const SourceRecord& record, Source& source, records::NumberColumn* values);
   Result<int64_t> scaled(Decimal value);
 
   const Job& job_;
-  const GroupOffsets& committed_;
+  const records::GroupOffsets& committed_;
   const Options& options_;
   std::vector<Part> parts_;
   std::map<uint64_t, std::string> keys_;
@@ -72,6 +72,6 @@ Job job_of(scenarios::Scenario scenario);
 
 /// Expects what `job` makes of `options.inputs` in `options.outputs`, which are named after its sources and sinks. A
 /// name may be left out if the job has only one. Unlike the other ways, this one holds the input in memory.
-Result<Verification> verify_by_job(const Job& job, const Options& options, Control& control);
+Result<Verification> verify_by_job(const Job& job, const Options& options, records::Control& control);
 
 }  // namespace wavetank::verify

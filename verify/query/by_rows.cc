@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <deque>
 
+#include "io/records/database.h"
 #include "verify/query/staging.h"
 #include "verify/rows/comparison.h"
 #include "verify/sources/duckdb.h"
@@ -16,19 +17,19 @@ namespace {
 struct RowSources {
   std::deque<Source> inputs;
   std::unique_ptr<Source> output;
-  GroupOffsets committed;
+  records::GroupOffsets committed;
   InputExtent extent;
 
-  Result<void> open(const Options& options, Control& control) {
+  Result<void> open(const Options& options, records::Control& control) {
     if (options.outputs.size() != 1)
-      return event_files::invalid("a query or expected rows describe one output",
-                                  "give its files the same name, or none; verify other outputs separately");
+      return records::invalid("a query or expected rows describe one output",
+                              "give its files the same name, or none; verify other outputs separately");
     output = std::make_unique<Source>(options.outputs.front(), options, control);
     std::vector<Source*> all;
     for (const Dataset& dataset : options.inputs) all.push_back(&inputs.emplace_back(dataset, options, control));
     for (Source& input : inputs)
       if (!options.sql_file.empty()) input.prepare_rewind(Source::Copy::kTables);
-    return take_snapshot(all, {output.get()}, options, control).map([&](GroupOffsets offsets) {
+    return take_snapshot(all, {output.get()}, options, control).map([&](records::GroupOffsets offsets) {
       committed = std::move(offsets);
     });
   }
@@ -41,12 +42,12 @@ struct RowSources {
 Result<StagedInput> stage_input(const Source& source, InputReader& reader) {
   std::vector<std::string> paths;
   for (const Part& part : source.parts()) {
-    if (!part.columns.empty() || !is_parquet_file(part.address.location)) return reader.stage();
+    if (!part.columns.empty() || !records::is_parquet_file(part.address.location)) return reader.stage();
     paths.push_back(part.address.location);
   }
   if (const Result<void> scanned = reader.scan(); !scanned) return tl::unexpected(scanned.error());
   const std::string all = fmt::format("SELECT *, staged AS payload FROM {} staged", read_parquet(paths));
-  return StagedInput{Descriptor(), all, all};
+  return StagedInput{io::Descriptor(), all, all};
 }
 
 void add_window_hints(OutputResult& result, const InputExtent& extent, const Options& options) {
@@ -73,8 +74,9 @@ void add_window_hints(OutputResult& result, const InputExtent& extent, const Opt
 
 }  // namespace
 
-Result<Verification> verify_by_query(const Options& options, Control& control) {
-  const Result<std::string> sql = read_settings_file(options.wording->option({OptionId::kSql}), options.sql_file);
+Result<Verification> verify_by_query(const Options& options, records::Control& control) {
+  const Result<std::string> sql =
+      records::read_settings_file(options.wording->option({OptionId::kSql}), options.sql_file);
   if (!sql) return tl::unexpected(sql.error());
   RowSources sources;
   if (const Result<void> ready = find_duckdb(options).and_then([&] { return sources.open(options, control); }); !ready)
@@ -91,7 +93,7 @@ Result<Verification> verify_by_query(const Options& options, Control& control) {
     if (!input) return tl::unexpected(input.error());
     verification.inputs.push_back(sources.inputs[i].summary());
     if (verification.inputs.back().records == 0) return verification;
-    const std::string view = sql_name(dataset.name.empty() ? "input" : dataset.name);
+    const std::string view = records::sql_name(dataset.name.empty() ? "input" : dataset.name);
     all.setup += fmt::format("CREATE VIEW {} AS {};\n", view, input->all);
     certain.setup += fmt::format("CREATE VIEW {} AS {};\n", view, input->certain);
     if (input->file) all.shared.push_back(input->file.number());
@@ -100,11 +102,11 @@ Result<Verification> verify_by_query(const Options& options, Control& control) {
   }
   certain.shared = all.shared;
   const auto rows_of = [&](const DuckDbScript& script) {
-    return run_duckdb(script, options, control).map([&](event_files::StreamPointer rows) {
+    return run_duckdb(script, options, control).map([&](records::StreamPointer rows) {
       return std::make_unique<Source>(options.sql_file, std::move(rows), options, control);
     });
   };
-  control.begin(Control::Phase::kQuerying, 0);
+  control.begin(records::Control::Phase::kQuerying, 0);
   const Result<std::unique_ptr<Source>> rows = rows_of(all);
   if (!rows) return tl::unexpected(rows.error());
   Expectation expectation = sources.expectation(**rows, options);
@@ -118,7 +120,7 @@ Result<Verification> verify_by_query(const Options& options, Control& control) {
   return verification;
 }
 
-Result<Verification> verify_by_expected(const Options& options, Control& control) {
+Result<Verification> verify_by_expected(const Options& options, records::Control& control) {
   RowSources sources;
   if (const Result<void> opened = sources.open(options, control); !opened) return tl::unexpected(opened.error());
   Source rows(options.expected, options, control);

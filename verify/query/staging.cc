@@ -8,6 +8,7 @@
 
 #include "env/calendar.h"
 #include "env/escape.h"
+#include "io/records/database.h"
 #include "verify/sources/duckdb.h"
 #include "verify/sources/type_remarks.h"
 
@@ -32,7 +33,8 @@ std::string exact_type_of(const ColumnSurvey& column) {
 
 }  // namespace
 
-InputReader::InputReader(Source& source, const GroupOffsets& committed, InputExtent& extent, const Options& options)
+InputReader::InputReader(Source& source, const records::GroupOffsets& committed, InputExtent& extent,
+                         const Options& options)
     : source_(source), pending_(committed, source), extent_(extent), options_(options) {}
 
 Result<bool> InputReader::observe(const SourceRecord& record) {
@@ -58,20 +60,20 @@ Result<void> InputReader::scan() {
 
 Result<void> InputReader::append_csv(const SourceRecord& record, bool certain) {
   if (source_.message() != nullptr || !record.json.empty())
-    return event_files::invalid(fmt::format("{}: CSV and JSON files cannot be parts of one input", source_.name()));
+    return records::invalid(fmt::format("{}: CSV and JSON files cannot be parts of one input", source_.name()));
   for (size_t i = 0; i < numbers_.size(); ++i) {
     Result<std::string_view> cell = record.fields[i].text;
     if (types_[i] == ValueType::kNumber) cell = numbers_[i].rewrite(*cell);
     if (types_[i] == ValueType::kTime && !cell->empty()) {
       const Result<Time> time = source_.time_in(i);
-      cell = time_ = time ? to_iso8601(time->ns) : distant_time(*cell, source_.date_order());
+      cell = time_ = time ? to_iso8601(time->ns) : records::distant_time(*cell, source_.date_order());
       if (!time && time_.empty()) return tl::unexpected(time.error());
     }
     if (!cell) return source_.error_in(i, cell.error());
     if (cell->find_first_of(", \"\r\n") == std::string_view::npos)
       text_ += *cell;
     else
-      text_ += sql_name(*cell);  // quoted as in CSV
+      text_ += records::sql_name(*cell);  // quoted as in CSV
     text_ += ',';
   }
   text_ += certain ? "true\n" : "false\n";
@@ -80,7 +82,7 @@ Result<void> InputReader::append_csv(const SourceRecord& record, bool certain) {
 
 void InputReader::append_with_folders(std::string_view json) {
   const std::vector<FolderColumn>& columns = source_.part().columns;
-  const JsonNode* const root = columns.empty() ? nullptr : tree_.parse(json);
+  const records::JsonNode* const root = columns.empty() ? nullptr : tree_.parse(json);
   if (root == nullptr) return void(text_ += json);
   text_ += json.substr(0, json.size() - 1);
   bool first = root->nodes == 1;
@@ -88,7 +90,8 @@ void InputReader::append_with_folders(std::string_view json) {
     if (!(*root)[column.name].name.empty()) continue;
     const std::string value = column.value.value_or("null");
     fmt::format_to(std::back_inserter(text_), "{}{}:{}", std::exchange(first, false) ? "" : ",",
-                   escape::json(column.name), !column.value || is_plain_number(value) ? value : escape::json(value));
+                   escape::json(column.name),
+                   !column.value || records::is_plain_number(value) ? value : escape::json(value));
   }
   text_ += '}';
 }
@@ -108,16 +111,16 @@ std::string InputReader::choose_types(const Survey& columns) {
     const bool detected = !text && (numbers || dates || column.booleans == column.values);
     const bool amounts = numbers && (column.fractions == 0 || column.name != options_.time);
     if (const std::string type = !detected ? "VARCHAR" : amounts ? exact_type_of(column) : ""; !type.empty())
-      declared += fmt::format("{}{}: '{}'", declared.empty() ? "" : ", ", sql_text(column.name), type);
+      declared += fmt::format("{}{}: '{}'", declared.empty() ? "" : ", ", records::sql_text(column.name), type);
     if (detected && numbers && column.has_codes) remarks_.push_back(respelling_caveat(column.name));
   }
   return declared.empty() ? "" : ", types={" + declared + "}";
 }
 
 Result<void> InputReader::append_json(const SourceRecord& record, bool certain) {
-  const KafkaRecord* const kafka = source_.message();
+  const records::KafkaRecord* const kafka = source_.message();
   if (kafka == nullptr && record.json.empty())
-    return event_files::invalid(fmt::format("{}: CSV and JSON files cannot be parts of one input", source_.name()));
+    return records::invalid(fmt::format("{}: CSV and JSON files cannot be parts of one input", source_.name()));
   if (kafka != nullptr && !record.json.empty() && !validator_.read(record.json).problem.empty())
     return source_.error_at_record({ErrorCode::kInvalid, "the value is truncated or is not valid JSON"});
   const size_t begin = text_.size();
@@ -151,12 +154,12 @@ Result<StagedInput> InputReader::stage() {
     *columns = found->names();
     types = choose_types(*found);
   }
-  for (const std::string& column : *columns) text_ += sql_name(column) + ",";
+  for (const std::string& column : *columns) text_ += records::sql_name(column) + ",";
   if (csv) text_ += "_certain\n";
   Selection selection{.fields = *columns, .optional = std::vector(columns->size(), source_.parts().size() > 1)};
   if (!options_.time.empty()) selection.fields.push_back(options_.time);
   source_.select(std::move(selection));
-  Result<Descriptor> file = temporary_file(options_.temp_dir);
+  Result<io::Descriptor> file = records::temporary_file(options_.temp_dir);
   if (!file) return tl::unexpected(file.error());
   std::string selected;
   uint64_t size = 0;
@@ -165,13 +168,13 @@ Result<StagedInput> InputReader::stage() {
     const Result<bool> more = source_.next(record);
     if (!more) return tl::unexpected(more.error());
     if (!*more || text_.size() >= kFlushBytes) {
-      if (const Result<void> written = write_temporary(*file, text_, size, options_.temp_dir); !written)
+      if (const Result<void> written = records::write_temporary(*file, text_, size, options_.temp_dir); !written)
         return tl::unexpected(written.error());
       size += text_.size();
       text_.clear();
     }
     if (!*more) break;
-    if (part != &source_.part()) numbers_.assign(columns->size(), PlainNumbers(source_.column_options()));
+    if (part != &source_.part()) numbers_.assign(columns->size(), records::PlainNumbers(source_.column_options()));
     part = &source_.part();
     if (selected.empty()) {
       selected = csv ? "*, staged AS payload"

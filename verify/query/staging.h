@@ -4,16 +4,16 @@
 #include <string>
 #include <vector>
 
+#include "io/records/cells.h"
+#include "io/records/descriptor.h"
 #include "verify/rows/input_extent.h"
 #include "verify/rows/survey.h"
-#include "verify/sources/cells.h"
 #include "verify/sources/committed.h"
-#include "verify/sources/descriptor.h"
 
 namespace wavetank::verify {
 
 struct StagedInput {
-  Descriptor file;      ///< unnamed; none for Parquet files, which DuckDB reads directly
+  io::Descriptor file;  ///< unnamed; none for Parquet files, which DuckDB reads directly
   std::string all;      ///< a SELECT statement for all records
   std::string certain;  ///< the same without those that may be late or unread
 };
@@ -22,7 +22,7 @@ struct StagedInput {
 class InputReader {
  public:
   /// All arguments must outlive the reader.
-  InputReader(Source& source, const GroupOffsets& committed, InputExtent& extent, const Options& options);
+  InputReader(Source& source, const records::GroupOffsets& committed, InputExtent& extent, const Options& options);
 
   /// Only observes the records.
   Result<void> scan();
@@ -46,9 +46,9 @@ class InputReader {
   InputExtent& extent_;
   const Options& options_;
   std::vector<ValueType> types_;  // kText: the cells stay as they are
-  std::vector<PlainNumbers> numbers_;
+  std::vector<records::PlainNumbers> numbers_;
   std::vector<Remark> remarks_;
-  JsonTree tree_;
+  records::JsonTree tree_;
   std::string time_;
   JsonPaths validator_{std::vector<std::string>{}};
   std::string text_;

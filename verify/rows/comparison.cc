@@ -29,14 +29,12 @@ struct PeekedSource {
   Result<void> advance() {
     return source.next(record).map([&](bool more) { has_record = more; });
   }
-  std::span<const event_files::Field> fields() const {
-    return record.fields.first(has_record ? record.fields.size() : 0);
-  }
+  std::span<const records::Field> fields() const { return record.fields.first(has_record ? record.fields.size() : 0); }
 };
 
 class RowComparison {
  public:
-  RowComparison(const Expectation& expectation, Source& output, const Options& options, Control& control)
+  RowComparison(const Expectation& expectation, Source& output, const Options& options, records::Control& control)
       : expectation_(expectation),
         expected_{expectation.rows},
         output_{output},
@@ -101,7 +99,7 @@ class RowComparison {
                                   .suggestions = {{"", {{OptionId::kType, layout_.columns[i].name + "=time"}}}}};
     for (size_t i = 0; i < layout_.columns.size(); ++i) settle_spaces(i);
     if (first_complete_end_ != Time::never()) rules_.incomplete_end = first_complete_end_;
-    control_.begin(Control::Phase::kComparing, kSpillPartitions);
+    control_.begin(records::Control::Phase::kComparing, kSpillPartitions);
     std::array<OutputResult, 2> parts;
     done = control_.in_parallel([&] { return judge(parts[0]); }, [&] { return judge(parts[1]); });
     result_.timeline = output_timeline_.timeline();
@@ -129,8 +127,8 @@ class RowComparison {
     layout_ = std::move(*layout);
     result_.keyed = layout_.keyed;
     if (rules_.upsert && !layout_.keyed)
-      return event_files::invalid("the guarantee upsert needs the columns that identify a row",
-                                  options_.wording->phrase({"to name them", {{OptionId::kKey}}}));
+      return records::invalid("the guarantee upsert needs the columns that identify a row",
+                              options_.wording->phrase({"to name them", {{OptionId::kKey}}}));
     Selection of_output{.tombstones = rules_.upsert,
                         .ordered = rules_.ordered,
                         .time = options_.written_at.empty() ? options_.time : options_.written_at,
@@ -169,8 +167,8 @@ class RowComparison {
           has_folder_column(expected_.source, column.name) || has_folder_column(output_.source, column.field);
     layout_.learn_types(survey_, output_.fields());
     if ((options_.from || options_.until) && !layout_.window_end && !(layout_.window_start && layout_.window))
-      return event_files::invalid("--from and --until need a column with the end of each window",
-                                  "name it with --window-end");
+      return records::invalid("--from and --until need a column with the end of each window",
+                              "name it with --window-end");
     return {};
   }
 
@@ -192,7 +190,7 @@ class RowComparison {
       const SourceRecord& record = side.record;
       if (Result<void> encoded = encoder.encode(record, row); !encoded) return encoded;
       if (example.empty() && !options_.redact) example = layout_.key_text(row.key);
-      StoredRow stored{hash_text(row.key),
+      StoredRow stored{records::hash_text(row.key),
                        record.position,
                        record.timestamp,
                        row.window_start,
@@ -224,7 +222,7 @@ class RowComparison {
     return {};
   }
 
-  static bool is_true(std::string_view text) { return text == "1" || event_files::equal_ignoring_case(text, "true"); }
+  static bool is_true(std::string_view text) { return text == "1" || records::equal_ignoring_case(text, "true"); }
 
   void note_window(const EncodedRow& row, bool output) {
     if (!output) {
@@ -347,7 +345,7 @@ class RowComparison {
   PeekedSource expected_;
   PeekedSource output_;
   const Options& options_;
-  Control& control_;
+  records::Control& control_;
   SpillStore store_;
   Survey survey_;
   RowLayout layout_;
@@ -369,8 +367,8 @@ class RowComparison {
 
 }  // namespace
 
-Result<void> compare_rows(const Expectation& expectation, Source& output, const Options& options, Control& control,
-                          Verification& verification) {
+Result<void> compare_rows(const Expectation& expectation, Source& output, const Options& options,
+                          records::Control& control, Verification& verification) {
   RowComparison comparison(expectation, output, options, control);
   Result<OutputResult> result = comparison.run();
   if (!result) return tl::unexpected(result.error());

@@ -29,7 +29,7 @@ struct Expectation {
 };
 
 /// Adds the result for `output`, and the bytes that were spilled, to `verification`.
-Result<void> compare_rows(const Expectation& expectation, Source& output, const Options& options, Control& control,
-                          Verification& verification);
+Result<void> compare_rows(const Expectation& expectation, Source& output, const Options& options,
+                          records::Control& control, Verification& verification);
 
 }  // namespace wavetank::verify

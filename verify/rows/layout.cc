@@ -9,15 +9,15 @@
 
 #include "env/calendar.h"
 #include "env/escape.h"
-#include "oracle/events/text.h"
+#include "io/records/text/text.h"
 #include "verify/sources/folder_values.h"
 #include "verify/sources/type_remarks.h"
 
 namespace wavetank::verify {
 namespace {
 
-using event_files::Field;
-using event_files::invalid;
+using records::Field;
+using records::invalid;
 
 constexpr std::string_view kEmptyString = "\"\"";
 
@@ -30,7 +30,7 @@ std::string_view bare_name(std::string_view name) {
 std::string folded_name(std::string_view name) {
   std::string folded;
   for (const char c : bare_name(name))
-    if (c != '_' && c != '-' && c != ' ' && c != '.') folded += event_files::lower_case(c);
+    if (c != '_' && c != '-' && c != ' ' && c != '.') folded += records::lower_case(c);
   return folded;
 }
 
@@ -59,7 +59,7 @@ void learn_type(RowColumn& column, const ColumnSurvey& expected, const Field& ou
   const bool dates = expected.dates > 0 && expected.numbers == 0;
   if ((numbers || dates) && expected.ambiguity)
     column.doubt = {.text = "Its values are ambiguous.", .suggestions = {{"", {{*expected.ambiguity}}}}};
-  else if (dates || (numbers && is_date(output.text)))
+  else if (dates || (numbers && records::is_date(output.text)))
     column.type = Type::kTime;
   else if (numbers && (expected.quoted < expected.values || !output.quoted))
     column.type = Type::kNumber;
@@ -67,7 +67,7 @@ void learn_type(RowColumn& column, const ColumnSurvey& expected, const Field& ou
     column.type = Type::kBoolean;
   else if (expected.dates > 0)
     column.doubt = {.text = "It has both dates and numbers.", .suggestions = {type_or_text(column.name, "time")}};
-  if (expected.longest == 1 && !boolean_in(output.text).empty())
+  if (expected.longest == 1 && !records::boolean_in(output.text).empty())
     column.doubt = {.text = "The output has true and false.", .suggestions = {type_or_text(column.name, "boolean")}};
   column.may_be_number = column.type == Type::kText && expected.numbers > 0;
 }
@@ -164,14 +164,14 @@ std::string cell_text(const RowColumn& column, std::string_view cell) {
   int64_t ns = 0;
   const auto [end, error] = std::from_chars(cell.begin(), cell.end(), ns);
   if (column.type == RowColumn::Type::kTime && error == std::errc{} && end == cell.end()) return to_iso8601(ns);
-  return event_files::strip(cell) == cell ? escape::excerpt(cell) : '"' + escape::excerpt(cell) + '"';
+  return records::strip(cell) == cell ? escape::excerpt(cell) : '"' + escape::excerpt(cell) + '"';
 }
 
 std::string RowLayout::key_text(std::string_view key) const {
   std::string text;
   for (const RowColumn& column : columns)
     if (column.in_key)
-      text += fmt::format("{}{}={}", text.empty() ? "" : ", ", column.name, cell_text(column, take_cell(key)));
+      text += fmt::format("{}{}={}", text.empty() ? "" : ", ", column.name, cell_text(column, records::take_cell(key)));
   return text;
 }
 
@@ -179,8 +179,8 @@ uint64_t RowLayout::series_of(std::string_view key) const {
   uint64_t hash = 0;
   for (size_t i = 0; i < columns.size(); ++i) {
     if (!columns[i].in_key) continue;
-    const std::string_view cell = take_cell(key);
-    if (i != window_start && i != window_end) hash = mix64(hash) + hash_text(cell);
+    const std::string_view cell = records::take_cell(key);
+    if (i != window_start && i != window_end) hash = mix64(hash) + records::hash_text(cell);
   }
   return hash;
 }
@@ -189,10 +189,10 @@ Result<std::string_view> RowEncoder::time_cell(size_t column, std::string_view t
   const bool bound = column == layout_.window_start || column == layout_.window_end;
   const bool must = bound || layout_.columns[column].declared;
   // Text that is no time differs from every time.
-  if (!must && !event_files::parse_number(text) && !is_date(text)) return text;
+  if (!must && !records::parse_number(text) && !records::is_date(text)) return text;
   const Result<Time> time = source_.time_in(column);
-  if (!time && !bound && !(time_ = distant_time(text, source_.date_order())).empty()) return time_;
-  if (!time) return must || is_date(text) ? tl::unexpected(time.error()) : Result<std::string_view>(text);
+  if (!time && !bound && !(time_ = records::distant_time(text, source_.date_order())).empty()) return time_;
+  if (!time) return must || records::is_date(text) ? tl::unexpected(time.error()) : Result<std::string_view>(text);
   if (!bound && !text.empty() && !source_.time_doubt(column).message.empty())
     return source_.error_in(column, source_.time_doubt(column));
   if (column == layout_.window_start) row.window_start = *time;
@@ -207,8 +207,8 @@ Result<std::string_view> RowEncoder::number_cell(size_t i, std::string_view text
   const std::string_view shortest = speller_.number(*plain);
   if (!column.declared) spellings_.add_value(i, row.key, text, shortest, typed);
   // The places with which a number is written show its precision.
-  if (is_plain_number(*plain)) return column.in_key ? shortest : *plain;
-  if (!column.declared && is_date(text)) dated_numbers_.insert(i);
+  if (records::is_plain_number(*plain)) return column.in_key ? shortest : *plain;
+  if (!column.declared && records::is_date(text)) dated_numbers_.insert(i);
   return shortest;
 }
 
@@ -218,7 +218,7 @@ Result<std::string_view> RowEncoder::cell(size_t i, const SourceRecord& record, 
   const Field& field = record.fields[i];
   const bool is_text = column.type == Type::kText;
   const bool exact = field.quoted && layout_.exact_strings && is_text;
-  const std::string_view text = is_text ? field.text : event_files::strip(field.text);
+  const std::string_view text = is_text ? field.text : records::strip(field.text);
   if (is_text) spellings_.add_spaces(i, row.key, field);
   if (column.type == Type::kMembers) return speller_.member_names(text);
   if (text.empty()) return exact ? kEmptyString : text;
@@ -229,18 +229,22 @@ Result<std::string_view> RowEncoder::cell(size_t i, const SourceRecord& record, 
     return nested;
   }
   if (column.type == Type::kTime) return record.may_be_header ? text : time_cell(i, text, row);
-  if (column.type == Type::kBoolean) return short_boolean_in(text).empty() ? text : short_boolean_in(text);
+  if (column.type == Type::kBoolean)
+    return records::short_boolean_in(text).empty() ? text : records::short_boolean_in(text);
   if (const std::string_view number = column.of_folder ? without_padding(text) : text; number.size() != text.size()) {
     if (!column.declared) spellings_.add_value(i, row.key, text, number, false);
     return number;
   }
-  if (is_text) return exact || (column.in_key && layout_.keyed) || boolean_in(text).empty() ? text : boolean_in(text);
+  if (is_text)
+    return exact || (column.in_key && layout_.keyed) || records::boolean_in(text).empty() ? text
+                                                                                          : records::boolean_in(text);
   return number_cell(i, text, source_.is_computed() || !(field.quoted || record.json.empty()), row);
 }
 
 Result<void> RowEncoder::encode(const SourceRecord& record, EncodedRow& row) {
   // Each file has its own decimal mark.
-  if (part_ != &source_.part()) numbers_.assign(layout_.columns.size(), PlainNumbers(source_.column_options()));
+  if (part_ != &source_.part())
+    numbers_.assign(layout_.columns.size(), records::PlainNumbers(source_.column_options()));
   part_ = &source_.part();
   row.key.clear();
   row.values.clear();
@@ -248,7 +252,7 @@ Result<void> RowEncoder::encode(const SourceRecord& record, EncodedRow& row) {
   for (size_t i = 0; i < layout_.columns.size(); ++i) {
     const Result<std::string_view> text = cell(i, record, row);
     if (!text) return tl::unexpected(text.error());
-    append_cell(*text, layout_.columns[i].in_key ? row.key : row.values);
+    records::append_cell(*text, layout_.columns[i].in_key ? row.key : row.values);
   }
   if (layout_.window && row.window_start == Time::never() && row.window_end != Time::never())
     row.window_start = row.window_end - *layout_.window;

@@ -7,8 +7,8 @@
 #include <string_view>
 #include <vector>
 
+#include "io/records/cells.h"
 #include "verify/rows/survey.h"
-#include "verify/sources/cells.h"
 #include "verify/sources/spelling_log.h"
 
 namespace wavetank::verify {
@@ -45,14 +45,14 @@ struct RowLayout {
   std::optional<Duration> window;
   std::optional<size_t> count;  ///< among the columns that are not in the key: one that counts records
   std::string count_column;     ///< is known to count records, whatever its name suggests
-  Tolerance tolerance;
+  records::Tolerance tolerance;
   bool exact_strings = false;  ///< neither side is CSV, so "" is not null
 
   /// Chooses the columns among the expected ones, key first. Fails if an option names one that is not there.
   static Result<RowLayout> of(const Survey& expected, const std::vector<std::string>& key, const Options& options);
   /// Decides the types from all expected rows. The first row of the output, which may be empty, shows whether it has
   /// dates or strings for expected numbers.
-  void learn_types(const Survey& expected, std::span<const event_files::Field> output);
+  void learn_types(const Survey& expected, std::span<const records::Field> output);
 
   /// "customer=7, window_end=2024-05-03T08:00:10Z".
   std::string key_text(std::string_view key) const;
@@ -87,9 +87,9 @@ class RowEncoder {
 
   const RowLayout& layout_;
   Source& source_;
-  std::vector<PlainNumbers> numbers_;
+  std::vector<records::PlainNumbers> numbers_;
   const Part* part_ = nullptr;  // for which `numbers_` were made
-  Speller speller_;
+  records::Speller speller_;
   SpellingLog spellings_;
   std::string time_;
   std::set<size_t> dated_numbers_;

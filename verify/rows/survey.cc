@@ -8,8 +8,8 @@
 #include <cmath>
 #include <map>
 
-#include "verify/sources/cells.h"
-#include "verify/sources/digits.h"
+#include "io/records/cells.h"
+#include "io/records/digits.h"
 
 namespace wavetank::verify {
 namespace {
@@ -24,14 +24,14 @@ void survey_number(std::string_view written, std::string_view plain, ColumnSurve
   double value = 0;
   std::from_chars(plain.begin(), plain.end(), value);
   column.magnitude += std::abs(value);
-  column.has_floats |= exponent || !is_plain_number(plain);
+  column.has_floats |= exponent || !records::is_plain_number(plain);
   const size_t point = plain.find('.');
   if (exponent || point == std::string_view::npos) return;
   ++column.decimals;
   column.fewest_places = std::min(column.fewest_places, plain.size() - point - 1);
   column.most_places = std::max(column.most_places, plain.size() - point - 1);
   if (plain.size() > kAlwaysFitsDouble && !column.has_long_decimals)
-    column.has_long_decimals = !Digits::of(plain).value_or(Digits{}).fits_double();
+    column.has_long_decimals = !records::Digits::of(plain).value_or(records::Digits{}).fits_double();
 }
 
 class Surveyor {
@@ -49,7 +49,7 @@ class Surveyor {
       survey_.possible_header |= record.may_be_header;
       next_ = 0;
       path_.clear();
-      if (const JsonNode* root = tree_.parse(record.json)) add_members(*root);
+      if (const records::JsonNode* root = tree_.parse(record.json)) add_members(*root);
       for (size_t i = 0; i < source_.fields().size(); ++i) {
         path_ = source_.fields()[i];
         add_value(column(), record.fields[i].text, false);
@@ -63,8 +63,8 @@ class Surveyor {
 
  private:
   struct Parsers {
-    PlainNumbers numbers;
-    event_files::TimeColumn times;
+    records::PlainNumbers numbers;
+    records::TimeColumn times;
   };
 
   /// The index of the column `path_`.
@@ -75,19 +75,21 @@ class Surveyor {
     return (next_ = entry->second + 1) - 1;
   }
 
-  void add_members(const JsonNode& object) {
+  void add_members(const records::JsonNode& object) {
     const size_t prefix = path_.size();
-    for (const JsonNode& member : object) {
+    for (const records::JsonNode& member : object) {
       path_.append(member.name);
-      const JsonNode& value = member.unwrapped();
-      if (value.kind == JsonNode::Kind::kObject && value.nodes > 1 && std::ranges::count(ignored_, path_) == 0) {
+      const records::JsonNode& value = member.unwrapped();
+      if (value.kind == records::JsonNode::Kind::kObject && value.nodes > 1 &&
+          std::ranges::count(ignored_, path_) == 0) {
         path_ += '.';
         add_members(value);
         path_ += kMembersSuffix.back();
         survey_.columns[column()].members = true;
       } else {
-        const bool nested = value.kind == JsonNode::Kind::kObject || value.kind == JsonNode::Kind::kArray;
-        add_value(column(), nested ? "[]" : value.text, value.kind == JsonNode::Kind::kString);
+        const bool nested =
+            value.kind == records::JsonNode::Kind::kObject || value.kind == records::JsonNode::Kind::kArray;
+        add_value(column(), nested ? "[]" : value.text, value.kind == records::JsonNode::Kind::kString);
       }
       path_.resize(prefix);
     }
@@ -97,26 +99,26 @@ class Surveyor {
     if (text.empty()) return;
     ColumnSurvey& column = survey_.columns[index];
     while (parsers_.size() <= index) {
-      event_files::ColumnOptions options = source_.column_options();
+      records::ColumnOptions options = source_.column_options();
       // Only dates are parsed here, and a unit is for numbers.
       if (options.time_format != "dmy" && options.time_format != "mdy") options.time_format = "auto";
-      parsers_.push_back({PlainNumbers(options), event_files::TimeColumn(options)});
+      parsers_.push_back({records::PlainNumbers(options), records::TimeColumn(options)});
     }
     ++column.values;
     column.longest = std::max(column.longest, text.size());
     column.quoted += quoted ? 1 : 0;
     const Result<std::string_view> plain = parsers_[index].numbers.rewrite(text);
     if (!plain) column.ambiguity = OptionId::kDecimalMark;
-    if (!plain || is_plain_number(*plain) || !special_number(text).empty()) {
+    if (!plain || records::is_plain_number(*plain) || !records::special_number(text).empty()) {
       ++column.numbers;
       survey_number(text, plain.value_or(text), column);
       column.fractions += text.find_first_not_of("-0123456789") == std::string_view::npos ? 0 : 1;
-    } else if (!boolean_in(text).empty()) {
+    } else if (!records::boolean_in(text).empty()) {
       ++column.booleans;
-    } else if (is_date(text)) {
+    } else if (records::is_date(text)) {
       ++column.dates;
       column.iso_dates += text[4] == '-' && text[7] == '-' ? 1 : 0;
-      if (!parsers_[index].times.parse(text) && distant_time(text, source_.date_order()).empty())
+      if (!parsers_[index].times.parse(text) && records::distant_time(text, source_.date_order()).empty())
         column.ambiguity = OptionId::kTimeFormat;
     }
   }
@@ -127,7 +129,7 @@ class Surveyor {
   std::map<std::string, size_t> index_;
   size_t next_ = 0;
   std::string path_;
-  JsonTree tree_;
+  records::JsonTree tree_;
   const Part* part_ = nullptr;
   std::vector<Parsers> parsers_;
 };

@@ -5,8 +5,8 @@
 #include <string_view>
 #include <vector>
 
+#include "io/records/numbers.h"
 #include "verify/rows/layout.h"
-#include "verify/rows/numbers.h"
 
 namespace wavetank::verify {
 
@@ -42,8 +42,9 @@ class ValueComparer {
  private:
   int order_cells(size_t column, std::string_view a, std::string_view b, bool tolerant = true) const;
   /// Nothing unless both are numbers, or are nested values that differ only in numbers: then the worst of those.
-  std::optional<NumberComparison> compare_cells(const RowColumn& column, std::string_view a, std::string_view b) const;
-  std::optional<NumberComparison> compare_nested(std::string_view a, std::string_view b) const;
+  std::optional<records::NumberComparison> compare_cells(const RowColumn& column, std::string_view a,
+                                                         std::string_view b) const;
+  std::optional<records::NumberComparison> compare_nested(std::string_view a, std::string_view b) const;
 
   const RowLayout& layout_;
   std::vector<const RowColumn*> columns_;

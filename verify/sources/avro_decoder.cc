@@ -4,10 +4,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "verify/sources/descriptor.h"
-#include "verify/sources/json_comments.h"
-#include "verify/sources/json_tree.h"
-#include "verify/sources/schema_registry.h"
+#include "io/records/avro_schema_file.h"
+#include "io/records/schema_registry.h"
 #include "verify/sources/value_fields.h"
 
 namespace wavetank::verify {
@@ -24,52 +22,35 @@ std::optional<uint32_t> schema_id_of(std::optional<std::string_view> bytes) {
 
 }  // namespace
 
-Result<std::string> read_schema_file(std::string_view option, const std::string& path) {
-  Result<std::string> text = read_settings_file(option, path);
-  if (const std::string encoding(event_files::wide_encoding_of(text.value_or(""))); !encoding.empty())
-    text = event_files::to_utf8(*text, encoding);
-  if (!text) return text;
-  // What precedes the schema stays, so that the line of a mistake is right.
-  std::string json = without_json_comments(*text);
-  while (json.starts_with(event_files::kByteOrderMark)) json.erase(0, event_files::kByteOrderMark.size());
-  const std::string_view inner = event_files::strip(json);
-  json.resize(inner.empty() ? 0 : static_cast<size_t>(inner.data() - json.data()) + inner.size());
-  JsonTree tree;
-  const JsonNode* const root = tree.parse(json);
-  const bool response =
-      root != nullptr && (*root)["type"].kind == JsonNode::Kind::kNull && !(*root)["schema"].text.empty();
-  return response ? std::string((*root)["schema"].text) : json;
-}
-
-AvroDecoder::AvroDecoder(std::string schema_file, const KafkaOptions& options, const Control& control)
+AvroDecoder::AvroDecoder(std::string schema_file, const records::KafkaOptions& options, const records::Control& control)
     : schema_file_(std::move(schema_file)), options_(options), control_(control) {}
 
 Result<const AvroDecoder::Entry*> AvroDecoder::find(uint32_t id, bool for_value) {
   const auto [entry, fresh] = entries_.try_emplace({id, for_value});
   if (!fresh) return &entry->second;
-  Result<RegisteredSchema> found;
+  Result<records::RegisteredSchema> found;
   std::string file = options_.avro_schemas.contains(id) ? options_.avro_schemas.at(id) : "";
-  if (file.empty() && !options_.schema_registry.empty()) found = fetch_schema(id, options_, control_);
+  if (file.empty() && !options_.schema_registry.empty()) found = records::fetch_schema(id, options_, control_);
   if (found && found->type.empty() && file.empty() && for_value && !schema_file_.empty()) {
     file = schema_file_;
     ids_of_file_.insert(id);
   }
   if (!file.empty())
-    found = read_schema_file("--avro-schema", file).map([](std::string text) {
-      return RegisteredSchema{"AVRO", {std::move(text)}};
+    found = records::read_schema_file("--avro-schema", file).map([](std::string text) {
+      return records::RegisteredSchema{"AVRO", {std::move(text)}};
     });
   if (!found) return tl::unexpected(found.error());
   entry->second.type = found->type;
   if (found->type != "AVRO") return &entry->second;
-  Result<std::unique_ptr<AvroSchema>> schema = AvroSchema::parse(found->texts);
+  Result<std::unique_ptr<records::AvroSchema>> schema = records::AvroSchema::parse(found->texts);
   if (!schema)
-    return event_files::invalid(
+    return records::invalid(
         fmt::format("{}: {}", file.empty() ? fmt::format("schema {}", id) : file, schema.error().message));
   entry->second.schema = std::move(*schema);
   return &entry->second;
 }
 
-Result<void> AvroDecoder::decode(KafkaRecord& record, bool with_key) {
+Result<void> AvroDecoder::decode(records::KafkaRecord& record, bool with_key) {
   // An integer key starts with a zero byte too, so a key that does not fit stays as it is.
   if (const auto id = with_key || !record.value ? schema_id_of(record.key) : std::nullopt; id.value_or(0) != 0) {
     const Result<const Entry*> entry = find(*id, false);
@@ -82,11 +63,11 @@ Result<void> AvroDecoder::decode(KafkaRecord& record, bool with_key) {
   if (!entry) return tl::unexpected(entry.error());
   if ((*entry)->type == "JSON") return {};
   if ((*entry)->type.empty())
-    return event_files::invalid(fmt::format("a value has the schema id {}, which is not known", *id),
-                                fmt::format("check --schema-registry, or pass --avro-schema {}=FILE", *id));
+    return records::invalid(fmt::format("a value has the schema id {}, which is not known", *id),
+                            fmt::format("check --schema-registry, or pass --avro-schema {}=FILE", *id));
   if (!(*entry)->schema)
-    return event_files::invalid(fmt::format("the format is not recognised: schema {} is not Avro or JSON", *id),
-                                "dump the topic as JSON, such as with `rpk topic consume --use-schema-registry`");
+    return records::invalid(fmt::format("the format is not recognised: schema {} is not Avro or JSON", *id),
+                            "dump the topic as JSON, such as with `rpk topic consume --use-schema-registry`");
   if (!(*entry)->schema->decode(record.value->substr(kFramingBytes), value_)) {
     record.problem = problem_ = fmt::format("the value, which has the schema id {}, does not fit the Avro schema", *id);
     return {};

@@ -6,36 +6,33 @@
 #include <set>
 #include <string>
 
-#include "verify/control.h"
+#include "io/records/avro_schema.h"
+#include "io/records/control.h"
+#include "io/records/messages.h"
 #include "verify/options.h"
-#include "verify/sources/avro_schema.h"
-#include "verify/sources/messages.h"
 
 namespace wavetank::verify {
-
-/// An .avsc file, or a saved response of the registry. An error starts with `option`.
-Result<std::string> read_schema_file(std::string_view option, const std::string& path);
 
 class AvroDecoder {
  public:
   /// `schema_file` is for values whose id `options` has no schema for; it may be "". The references must outlive this.
-  AvroDecoder(std::string schema_file, const KafkaOptions& options, const Control& control);
+  AvroDecoder(std::string schema_file, const records::KafkaOptions& options, const records::Control& control);
 
   /// Replaces a framed value by JSON that is valid until the next call, and also the key if `with_key` and its schema
   /// is known. Sets `record.problem` if the value does not fit. Fails if a schema cannot be read.
-  Result<void> decode(KafkaRecord& record, bool with_key);
+  Result<void> decode(records::KafkaRecord& record, bool with_key);
   void describe(SourceSummary& summary) const;
 
  private:
   struct Entry {
     std::string type;  ///< as RegisteredSchema::type
-    std::unique_ptr<AvroSchema> schema;
+    std::unique_ptr<records::AvroSchema> schema;
   };
   Result<const Entry*> find(uint32_t id, bool for_value);
 
   std::string schema_file_;
-  const KafkaOptions& options_;
-  const Control& control_;
+  const records::KafkaOptions& options_;
+  const records::Control& control_;
   std::map<std::pair<uint32_t, bool>, Entry> entries_;
   std::set<uint32_t> ids_of_file_;
   bool decoded_ = false;

@@ -6,17 +6,17 @@
 #include <algorithm>
 
 #include "env/text.h"
-#include "oracle/events/columns.h"
-#include "verify/sources/descriptor.h"
+#include "io/records/descriptor.h"
+#include "io/records/text/columns.h"
 
 namespace wavetank::verify {
 namespace {
 
-using event_files::invalid;
-using event_files::plain_integer;
+using records::invalid;
+using records::plain_integer;
 
-Result<GroupOffsets> parse_offset_table(std::string_view text) {
-  GroupOffsets offsets;
+Result<records::GroupOffsets> parse_offset_table(std::string_view text) {
+  records::GroupOffsets offsets;
   std::vector<std::string> header;
   for (const std::string& line : words_of(text, "\r\n")) {
     const std::vector<std::string> cells = words_of(line, " \t");
@@ -28,22 +28,22 @@ Result<GroupOffsets> parse_offset_table(std::string_view text) {
     const std::optional<uint64_t> partition = plain_integer(cell("PARTITION"));
     const std::optional<uint64_t> offset = plain_integer(cell("CURRENT-OFFSET"));
     if (!partition || (!offset && cell("CURRENT-OFFSET") != "-")) continue;
-    const int64_t next = offset ? static_cast<int64_t>(*offset) : kNotCommitted;
+    const int64_t next = offset ? static_cast<int64_t>(*offset) : records::kNotCommitted;
     if (!offsets.try_emplace({std::string(cell("TOPIC")), *partition}, next).second)
       return invalid(fmt::format("partition {} is listed twice", *partition), "describe only one group");
   }
-  if (!has_commit(offsets)) return invalid("the table lists no committed offset");
+  if (!records::has_commit(offsets)) return invalid("the table lists no committed offset");
   return offsets;
 }
 
 }  // namespace
 
-Result<GroupOffsets> parse_group_offsets(std::string_view text) {
+Result<records::GroupOffsets> parse_group_offsets(std::string_view text) {
   if (text.find("CURRENT-OFFSET") != std::string_view::npos) return parse_offset_table(text);
   const auto malformed = invalid(
       "expected a list such as 0:120,1:97, or a file with the output of "
       "`kafka-consumer-groups --describe` or `rpk group describe`");
-  GroupOffsets offsets;
+  records::GroupOffsets offsets;
   for (const std::string& item : words_of(text, ", \r\n")) {
     const std::vector<std::string> parts = words_of(item, "/:");
     if (parts.size() < 2 || parts.size() > 3) return malformed;
@@ -58,22 +58,22 @@ Result<GroupOffsets> parse_group_offsets(std::string_view text) {
 
 namespace {
 
-Result<GroupOffsets> committed_offsets(const Options& options, Control& control) {
+Result<records::GroupOffsets> committed_offsets(const Options& options, records::Control& control) {
   if (!options.committed.empty()) {
-    const Result<std::string> file = read_settings_file("--committed", options.committed);
-    Result<GroupOffsets> offsets = parse_group_offsets(file.value_or(options.committed));
+    const Result<std::string> file = records::read_settings_file("--committed", options.committed);
+    Result<records::GroupOffsets> offsets = parse_group_offsets(file.value_or(options.committed));
     if (!offsets) offsets.error().message.insert(0, fmt::format("--committed {}: ", options.committed));
     return offsets;
   }
-  GroupOffsets all;
+  records::GroupOffsets all;
   if (options.kafka.group.empty()) return all;
   for (const Dataset& input : options.inputs)
     for (const Address& each : input.addresses) {
       const std::string& location = each.location;
-      if (!is_kafka_address(location)) continue;
-      const Result<KafkaAddress> address = parse_kafka_address(location);
+      if (!records::is_kafka_address(location)) continue;
+      const Result<records::KafkaAddress> address = records::parse_kafka_address(location);
       if (!address) return tl::unexpected(address.error());
-      Result<GroupOffsets> offsets = fetch_group_offsets(*address, options.kafka, control);
+      Result<records::GroupOffsets> offsets = records::fetch_group_offsets(*address, options.kafka, control);
       if (!offsets)
         return invalid(fmt::format("{}: --group {}: {}", location, options.kafka.group, offsets.error().message),
                        offsets.error().hint);
@@ -85,9 +85,9 @@ Result<GroupOffsets> committed_offsets(const Options& options, Control& control)
 
 }  // namespace
 
-Result<GroupOffsets> take_snapshot(const std::vector<Source*>& inputs, const std::vector<Source*>& outputs,
-                                   const Options& options, Control& control) {
-  Result<GroupOffsets> committed = committed_offsets(options, control);
+Result<records::GroupOffsets> take_snapshot(const std::vector<Source*>& inputs, const std::vector<Source*>& outputs,
+                                            const Options& options, records::Control& control) {
+  Result<records::GroupOffsets> committed = committed_offsets(options, control);
   if (!committed) return committed;
   for (const std::vector<Source*>* side : {&outputs, &inputs})
     for (Source* source : *side)

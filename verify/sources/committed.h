@@ -4,25 +4,25 @@
 #include <string_view>
 #include <vector>
 
-#include "verify/sources/kafka.h"
+#include "io/records/kafka.h"
 #include "verify/sources/source.h"
 
 namespace wavetank::verify {
 
 /// Reads the table of `kafka-consumer-groups --describe` or `rpk group describe`, or a list such as "0:120,1:97" or
 /// "orders/0:120".
-Result<GroupOffsets> parse_group_offsets(std::string_view text);
+Result<records::GroupOffsets> parse_group_offsets(std::string_view text);
 
 /// Returns the offsets that --group or --committed names, and then fixes the ends of the outputs and of the inputs. In
 /// this order, a job that keeps running neither lacks output for committed input nor has output without its input.
-Result<GroupOffsets> take_snapshot(const std::vector<Source*>& inputs, const std::vector<Source*>& outputs,
-                                   const Options& options, Control& control);
+Result<records::GroupOffsets> take_snapshot(const std::vector<Source*>& inputs, const std::vector<Source*>& outputs,
+                                            const Options& options, records::Control& control);
 
 /// Tells which records of one source lie beyond the committed offsets.
 class PendingInput {
  public:
   /// Both arguments must outlive this object.
-  PendingInput(const GroupOffsets& offsets, const Source& source) : offsets_(offsets), source_(source) {}
+  PendingInput(const records::GroupOffsets& offsets, const Source& source) : offsets_(offsets), source_(source) {}
 
   /// A partition that the offsets do not list has no pending input: nothing shows that it was not consumed.
   bool contains(const SourceRecord& record) {
@@ -36,7 +36,7 @@ class PendingInput {
  private:
   int64_t end_of(const Partition& partition) const;
 
-  const GroupOffsets& offsets_;
+  const records::GroupOffsets& offsets_;
   const Source& source_;
   std::vector<int64_t> ends_;
 };

@@ -16,20 +16,15 @@
 #include <utility>
 
 #include "io/programs.h"
-#include "verify/sources/descriptor.h"
+#include "io/records/database.h"
+#include "io/records/descriptor.h"
 
 namespace wavetank::verify {
 namespace {
 
-std::string sql_quoted(std::string_view text, char quote) {
-  std::string quoted(1, quote);
-  for (const char c : text) quoted.append(c == quote ? 2 : 1, c);
-  return quoted + quote;
-}
-
-class DuckDbProcess final : public event_files::ByteStream {
+class DuckDbProcess final : public records::ByteStream {
  public:
-  DuckDbProcess(const Options& options, Control& control) : options_(options), control_(control) {}
+  DuckDbProcess(const Options& options, records::Control& control) : options_(options), control_(control) {}
   DuckDbProcess(const DuckDbProcess&) = delete;
   DuckDbProcess& operator=(const DuckDbProcess&) = delete;
   ~DuckDbProcess() override {
@@ -40,8 +35,8 @@ class DuckDbProcess final : public event_files::ByteStream {
   }
 
   Result<void> start(const DuckDbScript& script) {
-    Result<Descriptor> input = temporary_file(options_.temp_dir);
-    Result<Descriptor> errors = temporary_file(options_.temp_dir);
+    Result<io::Descriptor> input = records::temporary_file(options_.temp_dir);
+    Result<io::Descriptor> errors = records::temporary_file(options_.temp_dir);
     if (!input || !errors) return tl::unexpected(input ? errors.error() : input.error());
     errors_ = std::move(*errors);
     std::string directory = options_.temp_dir + "/wavetank-duckdb-XXXXXX";
@@ -49,12 +44,12 @@ class DuckDbProcess final : public event_files::ByteStream {
     if (::mkdtemp(directory.data()) == nullptr) return system_failure(errno);
     directory_ = directory;
     if (::pipe2(ends.data(), O_CLOEXEC) != 0) return system_failure(errno);
-    output_ = Descriptor(ends[0]);
-    const Descriptor write_end(ends[1]);
+    output_ = io::Descriptor(ends[0]);
+    const io::Descriptor write_end(ends[1]);
     const std::string text = fmt::format(
         "SET autoinstall_known_extensions=false; SET memory_limit='{}B'; SET temp_directory={}; {}\n{}\n;\n",
-        std::max(options_.memory / 2, kLeastMemory), sql_text(directory_), script.setup, script.sql);
-    if (Result<void> written = write_temporary(*input, text, 0, options_.temp_dir); !written) return written;
+        std::max(options_.memory / 2, kLeastMemory), records::sql_text(directory_), script.setup, script.sql);
+    if (Result<void> written = records::write_temporary(*input, text, 0, options_.temp_dir); !written) return written;
     const char* const mode = script.selects_json ? "-list" : "-jsonlines";
     // Times without a zone are UTC, whatever the machine's zone is.
     process_ = io::start_program(
@@ -65,7 +60,7 @@ class DuckDbProcess final : public event_files::ByteStream {
   }
 
   Result<size_t> read(std::span<char> out) override {
-    Result<size_t> count = read_some(output_, out, control_);
+    Result<size_t> count = records::read_some(output_, out, control_);
     if (!count || *count > 0 || wait()) return count;
     std::string message(kMessageBytes, '\0');
     message.resize(
@@ -97,10 +92,10 @@ class DuckDbProcess final : public event_files::ByteStream {
   }
 
   const Options& options_;
-  Control& control_;
+  records::Control& control_;
   std::string directory_;
-  Descriptor output_;
-  Descriptor errors_;
+  io::Descriptor output_;
+  io::Descriptor errors_;
   pid_t process_ = 0;
   bool succeeded_ = false;
 };
@@ -115,15 +110,12 @@ std::string path_for_duckdb(int descriptor) {
   return std::filesystem::equivalent(own, inherited, ignored) ? own : inherited;
 }
 
-std::string sql_text(std::string_view text) { return sql_quoted(text, '\''); }
-std::string sql_name(std::string_view name) { return sql_quoted(name, '"'); }
-
 std::string read_parquet(const std::vector<std::string>& paths) {
   std::vector<std::string> literals;
   for (const std::string& path : paths) {
     std::string pattern = path.starts_with('/') ? "" : "./";
     for (const char c : path) pattern += c == '*' || c == '?' || c == '[' ? fmt::format("[{}]", c) : std::string(1, c);
-    literals.push_back(sql_text(pattern));
+    literals.push_back(records::sql_text(pattern));
   }
   return fmt::format("read_parquet([{}], hive_partitioning=false, union_by_name=true)", fmt::join(literals, ", "));
 }
@@ -131,12 +123,13 @@ std::string read_parquet(const std::vector<std::string>& paths) {
 Result<void> find_duckdb(const Options& options) {
   const bool is_path = options.duckdb.find('/') != std::string::npos;
   if (!io::find_program(options.duckdb, is_path ? "." : io::environment_variable("PATH")).empty()) return {};
-  return event_files::invalid(
+  return records::invalid(
       fmt::format("--sql and Parquet files need DuckDB, but the program '{}' was not found", options.duckdb),
       "install it with `pip install duckdb-cli` or from https://duckdb.org/install, or pass its path as --duckdb");
 }
 
-Result<event_files::StreamPointer> run_duckdb(const DuckDbScript& script, const Options& options, Control& control) {
+Result<records::StreamPointer> run_duckdb(const DuckDbScript& script, const Options& options,
+                                          records::Control& control) {
   if (const Result<void> found = find_duckdb(options); !found) return tl::unexpected(found.error());
   auto process = std::make_unique<DuckDbProcess>(options, control);
   if (const Result<void> started = process->start(script); !started) return tl::unexpected(started.error());

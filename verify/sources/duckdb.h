@@ -5,8 +5,8 @@
 #include <string_view>
 #include <vector>
 
-#include "oracle/events/byte_stream.h"
-#include "verify/control.h"
+#include "io/records/control.h"
+#include "io/records/text/byte_stream.h"
 #include "verify/options.h"
 
 namespace wavetank::verify {
@@ -23,16 +23,12 @@ Result<void> find_duckdb(const Options& options);
 
 /// The result of `script` as one JSON object for each row. The stream fails with DuckDB's message if the script does.
 /// Destroying it ends the program and removes its temporary files. `options` and `control` must outlive it.
-Result<event_files::StreamPointer> run_duckdb(const DuckDbScript& script, const Options& options, Control& control);
+Result<records::StreamPointer> run_duckdb(const DuckDbScript& script, const Options& options,
+                                          records::Control& control);
 
 /// A table function that reads exactly these files: no name is a pattern, and no folder's name becomes a column.
 std::string read_parquet(const std::vector<std::string>& paths);
 /// The path under which DuckDB opens a descriptor of this process.
 std::string path_for_duckdb(int descriptor);
-
-/// A string literal.
-std::string sql_text(std::string_view text);
-/// A quoted identifier.
-std::string sql_name(std::string_view name);
 
 }  // namespace wavetank::verify

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <string_view>
 
-#include "oracle/events/text.h"
+#include "io/records/text/text.h"
 #include "verify/sources/source.h"
 
 namespace wavetank::verify {
@@ -12,7 +12,7 @@ namespace wavetank::verify {
 inline bool has_folder_column(const Source& source, std::string_view name) {
   return std::ranges::any_of(source.parts(), [&](const Part& part) {
     return std::ranges::any_of(
-        part.columns, [&](const FolderColumn& column) { return event_files::equal_ignoring_case(column.name, name); });
+        part.columns, [&](const FolderColumn& column) { return records::equal_ignoring_case(column.name, name); });
   });
 }
 

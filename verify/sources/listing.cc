@@ -10,10 +10,10 @@
 #include <map>
 #include <set>
 
-#include "verify/sources/descriptor.h"
+#include "io/records/descriptor.h"
+#include "io/secrets/url.h"
 #include "verify/sources/file_names.h"
 #include "verify/sources/spark_log.h"
-#include "verify/sources/url.h"
 
 namespace wavetank::verify {
 namespace {
@@ -41,8 +41,7 @@ Result<std::vector<std::string>> names_in(const fs::path& folder) {
   std::error_code error;
   for (fs::directory_iterator entry(folder.empty() ? "." : folder, error), end; entry != end; entry.increment(error))
     names.push_back(entry->path().filename().string());
-  if (error)
-    return event_files::invalid(fmt::format("{}: cannot read the folder: {}", folder.string(), error.message()));
+  if (error) return records::invalid(fmt::format("{}: cannot read the folder: {}", folder.string(), error.message()));
   std::ranges::sort(names,
                     [](const std::string& a, const std::string& b) { return strverscmp(a.c_str(), b.c_str()) < 0; });
   return names;
@@ -54,9 +53,9 @@ std::vector<FolderColumn> columns_in(const fs::path& folders) {
     const std::string name = folder.string();
     const size_t equals = name.find('=');
     if (equals == 0 || equals == std::string::npos) continue;
-    const std::string value = percent_decoded(name.substr(equals + 1));
+    const std::string value = secrets::percent_decoded(name.substr(equals + 1));
     const bool null = value == "__HIVE_DEFAULT_PARTITION__" || value == "__DEFAULT_PARTITION__";
-    columns.push_back({percent_decoded(name.substr(0, equals)), null ? std::nullopt : std::optional(value)});
+    columns.push_back({secrets::percent_decoded(name.substr(0, equals)), null ? std::nullopt : std::optional(value)});
   }
   return columns;
 }
@@ -72,7 +71,7 @@ class Lister {
     if (is_pattern(location)) return add_pattern(location);
     base_ = location;
     if (location != "-" && !location.empty() && is_folder(location)) return add_folder(location);
-    if (file_size(location)) return add_file(location, false);
+    if (records::file_size(location)) return add_file(location, false);
     listing_.parts.push_back({address, short_name(location)});
     return {};
   }
@@ -107,7 +106,7 @@ class Lister {
     }
     if (is_folder(base_))
       if (Result<void> matched = match(base_, steps); !matched) return matched;
-    if (seen_.empty()) return event_files::invalid(fmt::format("{}: no file matches the pattern", pattern.string()));
+    if (seen_.empty()) return records::invalid(fmt::format("{}: no file matches the pattern", pattern.string()));
     return {};
   }
 
@@ -143,7 +142,7 @@ class Lister {
       if (Result<void> added = is_folder(path) ? add_folder(path) : add_file(path, true); !added) return added;
     }
     if (const std::string absent = *log == nullptr ? "" : (*log)->untaken(); !absent.empty())
-      return event_files::invalid(
+      return records::invalid(
           fmt::format("{}: _spark_metadata lists {}, which is not there, so Spark cannot read this folder",
                       folder.string(), absent),
           "if the folder is a copy, copy it again; a pattern such as 'FOLDER/*' reads the committed files that remain");
@@ -158,7 +157,7 @@ class Lister {
     if (is_in_progress(name) || is_in_open_transaction(path)) list = &in_progress_;
     if (list == nullptr) return false;
     const auto add_skipped = [&](const fs::path& file) {
-      const std::optional<uint64_t> size = file_size(file.string());
+      const std::optional<uint64_t> size = records::file_size(file.string());
       if (size && seen_.insert(file).second && (list == &in_progress_ || *size > 0))
         leave_out(file, name_of_found(file), *list);
     };
@@ -212,7 +211,7 @@ class Lister {
     std::error_code ignored;
     const auto [entry, fresh] = logs_.try_emplace(fs::weakly_canonical(folder, ignored));
     if (const std::string_view format = fresh ? table_format_of(folder) : ""; !format.empty())
-      return event_files::invalid(
+      return records::invalid(
           fmt::format("{}: the format is not recognised: the folder looks like a table of {}", folder.string(), format),
           "only its log tells which files count; export the table as Parquet, CSV or JSON lines");
     if (fresh && is_folder(folder / SparkLog::kFolder)) {
@@ -248,7 +247,7 @@ bool is_pattern(const std::string& location) {
 std::string short_name(const std::string& location) {
   if (location == "-") return "standard input";
   if (location.starts_with("/dev/") || is_pattern(location)) return location;
-  std::string name = without_password(location);
+  std::string name = secrets::without_password(location);
   while (name.size() > 1 && name.ends_with('/')) name.pop_back();
   return name.substr(name.rfind('/') + 1);
 }

@@ -5,22 +5,22 @@
 
 #include <algorithm>
 
-#include "oracle/events/json_text.h"
+#include "io/records/database.h"
+#include "io/records/json_splitter.h"
+#include "io/records/json_tree.h"
+#include "io/records/kafka.h"
+#include "io/records/text/json_text.h"
 #include "verify/sources/data_errors.h"
-#include "verify/sources/database.h"
 #include "verify/sources/duckdb.h"
-#include "verify/sources/json_splitter.h"
-#include "verify/sources/json_tree.h"
-#include "verify/sources/kafka.h"
 
 namespace wavetank::verify {
 namespace {
 
-using event_files::FileInfo;
-using event_files::StreamPointer;
+using records::FileInfo;
+using records::StreamPointer;
 
 /// Notes whether its stream ends within a line.
-class LineEndWatcher final : public event_files::ByteStream {
+class LineEndWatcher final : public records::ByteStream {
  public:
   LineEndWatcher(StreamPointer source, bool& unterminated) : source_(std::move(source)), unterminated_(unterminated) {}
 
@@ -37,7 +37,7 @@ class LineEndWatcher final : public event_files::ByteStream {
   char last_ = '\n';
 };
 
-class BorrowedStream final : public event_files::ByteStream {
+class BorrowedStream final : public records::ByteStream {
  public:
   explicit BorrowedStream(ByteStream& source) : source_(source) {}
   Result<size_t> read(std::span<char> out) override { return source_.read(out); }
@@ -47,7 +47,7 @@ class BorrowedStream final : public event_files::ByteStream {
 };
 
 tl::unexpected<Error> unknown_format(std::string_view what) {
-  return event_files::invalid(
+  return records::invalid(
       fmt::format("the format is not recognised: {}", what),
       "verify reads CSV, JSON, Parquet, SQLite, records of Kinesis, and dumps of kcat, rpk and kafka-console-consumer; "
       "convert the data to one JSON object on each line");
@@ -63,18 +63,18 @@ bool is_foreign(const std::vector<std::string>& header) {
 
 /// A line of a log or the header of a CSV file may start with a bracket too.
 bool is_one_json_array(std::string_view text) {
-  const std::string_view inside = event_files::skip_json_blanks(text.substr(1));
-  return inside.starts_with('[') || JsonTree().parse(text.substr(0, event_files::json_length(text))) != nullptr;
+  const std::string_view inside = records::skip_json_blanks(text.substr(1));
+  return inside.starts_with('[') || records::JsonTree().parse(text.substr(0, records::json_length(text))) != nullptr;
 }
 
 bool has_order_by(std::string query) {
-  for (char& c : query) c = c == '\n' || c == '\t' ? ' ' : event_files::lower_case(c);
+  for (char& c : query) c = c == '\n' || c == '\t' ? ' ' : records::lower_case(c);
   return query.find(" order by ") != std::string::npos;
 }
 
 }  // namespace
 
-Location::Location(const Address& address, const Options& options, Control& control)
+Location::Location(const Address& address, const Options& options, records::Control& control)
     : address_(address),
       options_(options),
       control_(control),
@@ -92,31 +92,36 @@ Result<StreamPointer> Location::open_stream() {
         {.sql = fmt::format("SELECT to_json(wavetank_row) FROM {} wavetank_row", read_parquet({location})),
          .selects_json = true},
         options_, control_);
-  if (address_.stored_rows) return event_files::memory_stream(*address_.stored_rows);
-  if (format_ == "PostgreSQL") return query_postgres(address_, options_, control_);
-  if (format_ == "SQLite") return query_sqlite(address_, options_, control_);
-  return open_path(location, control_);
+  if (address_.stored_rows) return records::memory_stream(*address_.stored_rows);
+  const records::DatabaseQuery query{address_.location, address_.query, options_.kafka.timeout, options_.redact,
+                                     options_.wording->option({OptionId::kQuery})};
+  if (format_ == "PostgreSQL") return records::query_postgres(query, control_);
+  if (format_ == "SQLite") return records::query_sqlite(query, control_);
+  return records::open_path(location, control_);
 }
 
-Result<void> Location::open(const Descriptor& copy) {
+Result<void> Location::open(const io::Descriptor& copy) {
   const std::string& location = address_.location;
   if (!address_.avro_schema.empty() || !options_.kafka.avro_schemas.empty() || !options_.kafka.schema_registry.empty())
     avro_ = std::make_unique<AvroDecoder>(address_.avro_schema, options_.kafka, control_);
   if (address_.stored_topic) return messages_ = address_.stored_topic(), Result<void>();
-  if (is_kafka_address(location))
-    return parse_kafka_address(location)
-        .and_then([&](const KafkaAddress& address) { return open_topic(address, options_.kafka, control_); })
-        .map([&](std::unique_ptr<Messages> topic) { messages_ = std::move(topic); });
-  const bool database = is_database(location);
-  format_ = is_postgres_address(location) ? "PostgreSQL"
-            : database                    ? "SQLite"
-            : is_parquet_file(location)   ? "Parquet"
-                                          : "";
+  if (records::is_kafka_address(location))
+    return records::parse_kafka_address(location)
+        .and_then([&](const records::KafkaAddress& address) {
+          return records::open_topic(address, options_.kafka, control_);
+        })
+        .map([&](std::unique_ptr<records::Messages> topic) { messages_ = std::move(topic); });
+  const bool database = records::is_database(location);
+  format_ = records::is_postgres_address(location) ? "PostgreSQL"
+            : database                             ? "SQLite"
+            : records::is_parquet_file(location)   ? "Parquet"
+                                                   : "";
   ordered_ = !database || has_order_by(address_.query);
-  repeatable_ = copy || (!database && file_size(location));
+  repeatable_ = copy || (!database && records::file_size(location));
   if (!format_.empty()) control_.unbounded = true;
   if (copy && reading_.encoding != "auto") reading_.encoding = "utf-8";
-  Result<StreamPointer> stream = copy ? open_path(fmt::format("/dev/fd/{}", copy.number()), control_) : open_stream();
+  Result<StreamPointer> stream =
+      copy ? records::open_path(fmt::format("/dev/fd/{}", copy.number()), control_) : open_stream();
   if (!stream) return tl::unexpected(stream.error());
   if (format_.empty()) return start(std::move(*stream)).and_then([&] { return recognise(); });
   reading_ = {.format = "jsonl", .encoding = "utf-8"};
@@ -128,64 +133,64 @@ Result<void> Location::open_rows(StreamPointer rows) {
   reading_ = {.format = "csv", .separator = "comma", .header = "1", .encoding = "utf-8"};
   repeatable_ = false;
   if (Result<void> started = start(std::move(rows)); !started || empty_) return started;
-  table_ = !from_first_record(text_->buffer.data()).starts_with('{');
+  table_ = !records::from_first_record(text_->buffer.data()).starts_with('{');
   if (table_) return {};
   reading_.format = "jsonl";
   return split();  // a column of type JSON keeps its line breaks
 }
 
-Result<Descriptor> Location::copy() { return temporary_copy(text_->buffer, options_.temp_dir); }
+Result<io::Descriptor> Location::copy() { return records::temporary_copy(text_->buffer, options_.temp_dir); }
 
 Result<void> Location::start(StreamPointer stream) {
-  Result<StreamPointer> text = event_files::as_text(std::move(stream), reading_, detected_);
+  Result<StreamPointer> text = records::as_text(std::move(stream), reading_, detected_);
   if (!text) return tl::unexpected(text.error());
   if (reading_.encoding != "auto") reading_.encoding = "utf-8";
-  text_ =
-      std::make_unique<event_files::Text>(std::make_unique<LineEndWatcher>(std::move(*text), unterminated_), reading_);
+  text_ = std::make_unique<records::Text>(std::make_unique<LineEndWatcher>(std::move(*text), unterminated_), reading_);
   return read_first_record();
 }
 
 /// The first record must be whole, however long it is.
 Result<void> Location::read_first_record() {
   const auto has_line = [&] {
-    const std::string_view first = from_first_record(text_->buffer.data());
-    if (first.starts_with("{\n")) return event_files::json_length(first) != std::string_view::npos;
-    return event_files::find_line_end(first) < first.size() || needs_splitting(first);
+    const std::string_view first = records::from_first_record(text_->buffer.data());
+    if (first.starts_with("{\n")) return records::json_length(first) != std::string_view::npos;
+    return records::find_line_end(first) < first.size() || records::needs_splitting(first);
   };
   while (!text_->buffer.complete() && !has_line())
     if (Result<void> more = text_->read_more(); !more) return more;
-  empty_ = from_first_record(text_->buffer.data()).empty();
+  empty_ = records::from_first_record(text_->buffer.data()).empty();
   return {};
 }
 
 Result<void> Location::split() {
   const std::string_view data = text_->buffer.data();
-  text_->buffer.consume(data.size() - from_first_record(data).size());
+  text_->buffer.consume(data.size() - records::from_first_record(data).size());
   unsplit_ = std::move(text_);
-  text_ = std::make_unique<event_files::Text>(split_json(std::make_unique<BorrowedStream>(unsplit_->buffer)), reading_);
+  text_ = std::make_unique<records::Text>(records::split_json(std::make_unique<BorrowedStream>(unsplit_->buffer)),
+                                          reading_);
   reading_.format = "jsonl";
   rows_ = true;
   return read_first_record();
 }
 
 Result<void> Location::recognise() {
-  if (empty_ || (messages_ = json_dump(*text_))) return {};
-  const std::string_view first = from_first_record(text_->buffer.data());
+  if (empty_ || (messages_ = records::json_dump(*text_))) return {};
+  const std::string_view first = records::from_first_record(text_->buffer.data());
   shape_hint_ = json_shape_hint(first);
   if (!shape_hint_.empty() && first.starts_with('[') && is_one_json_array(first))
-    return event_files::invalid("the format is not recognised", shape_hint_);
+    return records::invalid("the format is not recognised", shape_hint_);
   if (first.starts_with('[')) shape_hint_.clear();
-  if (needs_splitting(first)) {
+  if (records::needs_splitting(first)) {
     format_ = "JSON";
-    if (Result<void> done = split(); !done || empty_ || (messages_ = json_dump(*text_))) return done;
+    if (Result<void> done = split(); !done || empty_ || (messages_ = records::json_dump(*text_))) return done;
   }
-  if ((messages_ = kinesis_dump(*text_))) return rows_ = true, Result<void>();
-  if (rows_ || (messages_ = console_dump(*text_))) return {};
-  const std::string_view start = from_first_record(text_->buffer.data());
+  if ((messages_ = records::kinesis_dump(*text_))) return rows_ = true, Result<void>();
+  if (rows_ || (messages_ = records::console_dump(*text_))) return {};
+  const std::string_view start = records::from_first_record(text_->buffer.data());
   constexpr std::string_view kPulsar = "\n----- got message -----";
   if (start.starts_with(kPulsar.substr(1)) || start.find(kPulsar) != std::string_view::npos)
     return unknown_format("this is the output of pulsar-client");
-  table_ = !event_files::is_json(reading_, event_files::skip_json_blanks(start));
+  table_ = !records::is_json(reading_, records::skip_json_blanks(start));
   return {};
 }
 
@@ -193,12 +198,12 @@ Result<FileInfo> Location::probe(const std::vector<std::string>& fields) const {
   constexpr int kProbedRecords = 20;
   std::string_view sample = text_->buffer.data();
   if (!text_->buffer.complete()) sample = sample.substr(0, sample.find_last_of("\r\n") + 1);
-  event_files::ReaderOptions options = reading_;
+  records::ReaderOptions options = reading_;
   options.fields = fields;
   if (fields != reading_.fields) options.optional.clear();
-  const auto reader = event_files::Reader::open(event_files::memory_stream(sample), options);
+  const auto reader = records::Reader::open(records::memory_stream(sample), options);
   if (!reader) return tl::unexpected(reader.error());
-  event_files::Record record;
+  records::Record record;
   for (int i = 0; i < kProbedRecords; ++i)
     if (!(*reader)->next(record).value_or(false)) break;
   return (*reader)->info();
@@ -210,8 +215,8 @@ Result<std::vector<std::string>> Location::columns(const std::vector<std::string
     Result<FileInfo> info = probe(known.empty() ? std::vector<std::string>{"(any name)"} : known);
     if (!info && known.empty() && info.error().code == ErrorCode::kNotFound) {
       if (!reading_.keep_possible_header)
-        return event_files::invalid("the first row has numbers, so it may be a header or a record",
-                                    "pass --header none, or the header's line as --header");
+        return records::invalid("the first row has numbers, so it may be a header or a record",
+                                "pass --header none, or the header's line as --header");
       info = probe({"1"});
     }
     return info.map(&FileInfo::columns);
@@ -244,7 +249,7 @@ Result<void> Location::select(const std::vector<std::string>& fields, const std:
       if (prefixed(fields[i]) && !(info && (info->found[i] || std::ranges::any_of(info->columns, prefixed))))
         reading_.fields[i].erase(0, kPayload.size());
   }
-  auto reader = event_files::Reader::open(std::make_unique<BorrowedStream>(text_->buffer), reading_);
+  auto reader = records::Reader::open(std::make_unique<BorrowedStream>(text_->buffer), reading_);
   if (!reader) return tl::unexpected(reader.error());
   reader_ = std::move(*reader);
   if (missing_column() && is_foreign(reader_->info().columns))
@@ -259,11 +264,11 @@ Result<bool> Location::read_message() {
   if (messages_->keeps_bytes())
     return avro_->decode(message_, reads_key_ || reading_.fields.empty()).map([] { return true; });
   if (!message_.value.value_or("").starts_with('\0') || !json_object_in(*message_.value).empty()) return more;
-  return event_files::invalid("this kind of dump does not keep the bytes of an Avro value",
-                              "read the topic as kafka://HOST:PORT/TOPIC, or dump it with kcat -J");
+  return records::invalid("this kind of dump does not keep the bytes of an Avro value",
+                          "read the topic as kafka://HOST:PORT/TOPIC, or dump it with kcat -J");
 }
 
-Result<const event_files::Record*> Location::next_message() {
+Result<const records::Record*> Location::next_message() {
   if (!messages_) return nullptr;
   const Result<bool> more = read_message();
   if (!more) return tl::unexpected(more.error());
@@ -274,9 +279,9 @@ Result<const event_files::Record*> Location::next_message() {
   }
   if (!resolved_) value_fields_ = std::make_unique<ValueFields>(reading_.fields, message_);
   resolved_ |= message_.value.has_value();
-  const event_files::Record& record = value_fields_->read(message_);
+  const records::Record& record = value_fields_->read(message_);
   if (const std::string& name = value_fields_->ambiguous(); !name.empty())
-    return event_files::invalid(
+    return records::invalid(
         fmt::format("'{}' is ambiguous: only some values have such a field, and every Kafka record has one", name),
         options_.wording->hint(fmt::format("write payload.{0} or kafka.{0}", name),
                                {"for an expected column", {{OptionId::kColumn, name + "=payload." + name}}}));
@@ -297,14 +302,25 @@ std::vector<std::string> Location::available() const {
 }
 
 void Location::describe(SourceSummary& summary) const {
-  if (messages_) messages_->describe(summary);
-  if (!messages_) summary.format = !format_.empty() ? format_ : empty_ ? "empty" : table_ ? "CSV" : "JSON lines";
+  if (messages_) {
+    const records::MessageOrigin origin = messages_->origin();
+    summary.format = origin.format;
+    summary.live = origin.live;
+    if (origin.held_back > 0)
+      summary.remarks.push_back(
+          {Remark::Kind::kNote, "open-transaction",
+           fmt::format(
+               "{} offsets lie behind an open transaction or were written during the check; they were not read.",
+               origin.held_back)});
+  } else {
+    summary.format = !format_.empty() ? format_ : empty_ ? "empty" : table_ ? "CSV" : "JSON lines";
+  }
   if (avro_) avro_->describe(summary);
   for (const std::string& detail : detected_) summary.format += ", " + detail;
   if (!reader_) return;
   for (const std::string& detail : reader_->info().detected) summary.format += ", " + detail;
   if (reader_->info().has_backslash_null) summary.format += ", \\N is null";
-  for (const event_files::Warning& warning : reader_->info().warnings)
+  for (const records::Warning& warning : reader_->info().warnings)
     summary.remarks.push_back(
         {Remark::Kind::kNote, "reader", fmt::format("line {}: {}; {}.", warning.line, warning.message, warning.hint)});
   if (unterminated_ && separator() != '\0')

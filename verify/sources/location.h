@@ -5,10 +5,10 @@
 #include <string>
 #include <vector>
 
-#include "verify/control.h"
+#include "io/records/control.h"
+#include "io/records/descriptor.h"
 #include "verify/options.h"
 #include "verify/sources/avro_decoder.h"
-#include "verify/sources/descriptor.h"
 #include "verify/sources/value_fields.h"
 
 namespace wavetank::verify {
@@ -16,16 +16,16 @@ namespace wavetank::verify {
 class Location {
  public:
   /// All arguments must outlive the location.
-  Location(const Address& address, const Options& options, Control& control);
+  Location(const Address& address, const Options& options, records::Control& control);
 
   /// Connects, or reads the start. With `copy`, reads that file, which copy() has made, in place of the address.
-  Result<void> open(const Descriptor& copy);
+  Result<void> open(const io::Descriptor& copy);
   /// In place of open(): reads computed rows, which are CSV with a header or JSON objects.
-  Result<void> open_rows(event_files::StreamPointer rows);
+  Result<void> open_rows(records::StreamPointer rows);
   /// Whether open() would read the same records again.
   bool is_repeatable() const { return repeatable_; }
   /// Writes all records to a temporary file. The location is then used up.
-  Result<Descriptor> copy();
+  Result<io::Descriptor> copy();
   /// As ReaderOptions::keep_possible_header.
   void keep_possible_header() { reading_.keep_possible_header = true; }
 
@@ -35,7 +35,7 @@ class Location {
   /// fields that are `optional`.
   Result<void> select(const std::vector<std::string>& fields, const std::vector<bool>& optional);
   /// The next record, valid until the next call; nullptr at the end.
-  Result<const event_files::Record*> next() {
+  Result<const records::Record*> next() {
     if (!reader_) return next_message();
     const Result<bool> more = reader_->next(record_);
     if (!more) return tl::unexpected(more.error());
@@ -43,7 +43,7 @@ class Location {
   }
 
   /// The Kafka record behind the last result of next(); nullptr for CSV and JSON lines.
-  const KafkaRecord* message() const { return messages_ ? &message_ : nullptr; }
+  const records::KafkaRecord* message() const { return messages_ ? &message_ : nullptr; }
   /// '\0' unless the file is CSV.
   char separator() const { return reader_ ? reader_->info().separator : '\0'; }
   bool is_empty() const { return empty_; }
@@ -57,7 +57,7 @@ class Location {
   bool is_ordered() const { return ordered_; }
   /// The line of a record that may be a header; 0 if there is none.
   uint64_t possible_header() const { return reader_ ? reader_->info().possible_header : 0; }
-  const event_files::FileInfo* info() const { return reader_ ? &reader_->info() : nullptr; }
+  const records::FileInfo* info() const { return reader_ ? &reader_->info() : nullptr; }
   /// A selected field that a CSV file lacks and that is not optional; nothing if there is none.
   std::optional<size_t> missing_column() const;
   /// The names that could have been selected.
@@ -68,19 +68,19 @@ class Location {
   void describe(SourceSummary& summary) const;
 
  private:
-  Result<event_files::StreamPointer> open_stream();
-  Result<void> start(event_files::StreamPointer stream);
+  Result<records::StreamPointer> open_stream();
+  Result<void> start(records::StreamPointer stream);
   Result<void> read_first_record();
   Result<void> split();
   Result<void> recognise();
-  Result<event_files::FileInfo> probe(const std::vector<std::string>& fields) const;
-  Result<const event_files::Record*> next_message();
+  Result<records::FileInfo> probe(const std::vector<std::string>& fields) const;
+  Result<const records::Record*> next_message();
   Result<bool> read_message();
 
   const Address& address_;
   const Options& options_;
-  Control& control_;
-  event_files::ReaderOptions reading_;
+  records::Control& control_;
+  records::ReaderOptions reading_;
   std::string format_;  // unless the text or its messages show it
   std::string shape_hint_;
   std::vector<std::string> detected_;
@@ -90,14 +90,14 @@ class Location {
   bool ordered_ = true;
   bool unterminated_ = false;
   bool empty_ = false;
-  std::unique_ptr<event_files::Text> unsplit_;
-  std::unique_ptr<event_files::Text> text_;
-  std::unique_ptr<event_files::Reader> reader_;
-  event_files::Record record_;
-  std::unique_ptr<Messages> messages_;
+  std::unique_ptr<records::Text> unsplit_;
+  std::unique_ptr<records::Text> text_;
+  std::unique_ptr<records::Reader> reader_;
+  records::Record record_;
+  std::unique_ptr<records::Messages> messages_;
   std::unique_ptr<AvroDecoder> avro_;
   bool reads_key_ = false;
-  KafkaRecord message_;
+  records::KafkaRecord message_;
   bool peeked_ = false;
   std::unique_ptr<ValueFields> value_fields_;
   bool resolved_ = false;  // `value_fields_` has seen a record with a value

@@ -3,7 +3,7 @@
 
 #include <charconv>
 
-#include "oracle/events/byte_stream.h"
+#include "io/records/text/byte_stream.h"
 
 namespace wavetank::verify {
 
@@ -13,7 +13,7 @@ Result<int64_t> OrderColumn::parse(std::string_view text) {
   const bool integer = error == std::errc{} && end == text.data() + text.size();
   if (!integers_) integers_ = integer;
   if (!*integers_) return times_.parse(text);
-  if (!integer) return event_files::invalid("it is not an integer, as in the first record");
+  if (!integer) return records::invalid("it is not an integer, as in the first record");
   return number;
 }
 

@@ -5,7 +5,7 @@
 #include <optional>
 #include <string_view>
 
-#include "oracle/events/columns.h"
+#include "io/records/text/columns.h"
 #include "verify/result/remark.h"
 
 namespace wavetank::verify {
@@ -36,11 +36,11 @@ constexpr bool precedes(const Order& a, const Order& b) {
 /// The values of a field that orders records: integers, such as versions or times in any unit, or else times.
 class OrderColumn {
  public:
-  explicit OrderColumn(const event_files::ColumnOptions& options) : times_(options) {}
+  explicit OrderColumn(const records::ColumnOptions& options) : times_(options) {}
   Result<int64_t> parse(std::string_view text);
 
  private:
-  event_files::TimeColumn times_;
+  records::TimeColumn times_;
   std::optional<bool> integers_;
 };
 

@@ -3,7 +3,7 @@
 
 #include <fmt/format.h>
 
-#include "verify/sources/cells.h"
+#include "io/records/cells.h"
 
 namespace wavetank::verify {
 
@@ -13,7 +13,8 @@ std::string place_text(const Partition& partition, int64_t position) {
   return fmt::format("partition {}, offset {}", partition.number, position);
 }
 
-Partitions::Offset Partitions::add(uint32_t partition, const KafkaRecord& message, size_t file, bool several_files) {
+Partitions::Offset Partitions::add(uint32_t partition, const records::KafkaRecord& message, size_t file,
+                                   bool several_files) {
   constexpr size_t kDenseSamples = 1024;
   constexpr int64_t kSampleStep = 1024;
   State& state = states_[partition];
@@ -22,7 +23,7 @@ Partitions::Offset Partitions::add(uint32_t partition, const KafkaRecord& messag
   state.file = file;
   const bool fresh = state.offsets.insert(message.offset);
   if (several_files && (!fresh || state.samples.size() < kDenseSamples || message.offset % kSampleStep == 0)) {
-    const uint64_t hash = hash_text(message.value.value_or("")) + static_cast<uint64_t>(message.timestamp_ms);
+    const uint64_t hash = records::hash_text(message.value.value_or("")) + static_cast<uint64_t>(message.timestamp_ms);
     if (fresh) state.samples[message.offset] = hash;
     if (const auto sample = state.samples.find(message.offset); sample != state.samples.end() && sample->second != hash)
       return Offset::kConflicting;

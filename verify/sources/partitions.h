@@ -7,7 +7,7 @@
 #include <tuple>
 #include <vector>
 
-#include "verify/sources/messages.h"
+#include "io/records/messages.h"
 #include "verify/sources/offset_set.h"
 
 namespace wavetank::verify {
@@ -40,7 +40,7 @@ class Partitions {
 
   enum class Offset : uint8_t { kNew, kRepeated, kRepeatedInFile, kConflicting };
   /// Notes the offset of `message`. With `several_files`, a sample of the repeated ones is compared.
-  Offset add(uint32_t partition, const KafkaRecord& message, size_t file, bool several_files);
+  Offset add(uint32_t partition, const records::KafkaRecord& message, size_t file, bool several_files);
 
   const std::vector<Partition>& all() const { return all_; }
   /// Whether a partition starts after offset 0.

@@ -7,18 +7,18 @@
 
 #include "env/calendar.h"
 #include "env/escape.h"
-#include "verify/sources/cells.h"
+#include "io/records/cells.h"
+#include "io/records/database.h"
+#include "io/records/kafka.h"
+#include "io/secrets/url.h"
 #include "verify/sources/data_errors.h"
-#include "verify/sources/database.h"
 #include "verify/sources/file_names.h"
-#include "verify/sources/kafka.h"
-#include "verify/sources/url.h"
 
 namespace wavetank::verify {
 namespace {
 
-using event_files::Field;
-using event_files::invalid;
+using records::Field;
+using records::invalid;
 
 constexpr uint64_t kProgressStep = 4096;
 
@@ -30,7 +30,7 @@ void add_file_remark(std::vector<Remark>& remarks, const Remark& remark) {
 
 bool is_same_name(std::string_view field, std::string_view column) {
   constexpr std::string_view kPayload = "payload.";
-  return event_files::equal_ignoring_case(field.substr(field.starts_with(kPayload) ? kPayload.size() : 0), column);
+  return records::equal_ignoring_case(field.substr(field.starts_with(kPayload) ? kPayload.size() : 0), column);
 }
 
 /// The readers name scenario keys, which are options here.
@@ -43,16 +43,16 @@ std::string with_option_names(std::string text) {
 }  // namespace
 
 bool names_field(const std::string& name, const std::string& field) {
-  return is_same_name(name, field) || is_same_name(field, name) || event_files::equal_ignoring_case(name, field) ||
+  return is_same_name(name, field) || is_same_name(field, name) || records::equal_ignoring_case(name, field) ||
          field.starts_with(name + ".") || field.starts_with("payload." + name + ".");
 }
 
-Source::Source(Dataset dataset, const Options& options, Control& control)
+Source::Source(Dataset dataset, const Options& options, records::Control& control)
     : dataset_(std::move(dataset)), options_(options), control_(control) {
   summary_.name = dataset_.name.empty() ? short_name(dataset_.addresses.front().location) : dataset_.name;
 }
 
-Source::Source(std::string name, event_files::StreamPointer rows, const Options& options, Control& control)
+Source::Source(std::string name, records::StreamPointer rows, const Options& options, records::Control& control)
     : dataset_{name, {}},
       options_(options),
       control_(control),
@@ -75,9 +75,9 @@ Result<void> Source::list() {
   locations_.resize(parts_.size());
   if (parts_.empty()) summary_.format = "no files";
   for (const Part& part : parts_) {
-    const std::optional<uint64_t> size = file_size(part.address.location);
+    const std::optional<uint64_t> size = records::file_size(part.address.location);
     control_.total += size.value_or(0) * (copy_ == Copy::kEverything ? 2 : 1);
-    if (!size && !is_kafka_address(part.address.location)) control_.unbounded = true;
+    if (!size && !records::is_kafka_address(part.address.location)) control_.unbounded = true;
   }
   return {};
 }
@@ -86,15 +86,16 @@ Result<void> Source::connect() {
   if (Result<void> listed = list(); !listed) return listed;
   for (index_ = 0; index_ < parts_.size(); ++index_)
     if (const std::string& location = part().address.location;
-        is_kafka_address(location) || (!part().found && is_database(location)))
+        records::is_kafka_address(location) || (!part().found && records::is_database(location)))
       if (Result<void> opened = open_current(); !opened) return opened;
   index_ = 0;
   return {};
 }
 
-Result<void> Source::open_location(const Descriptor& copy) {
+Result<void> Source::open_location(const io::Descriptor& copy) {
   auto location = std::make_unique<Location>(part().address, options_, control_);
-  if (computed_ && copy) rows_ = open_path(fmt::format("/dev/fd/{}", copy.number()), control_).value_or(nullptr);
+  if (computed_ && copy)
+    rows_ = records::open_path(fmt::format("/dev/fd/{}", copy.number()), control_).value_or(nullptr);
   if (computed_ && !rows_) return make_error(ErrorCode::kInputOutput, "cannot read the rows again");
   if (Result<void> opened = computed_ ? location->open_rows(std::move(rows_)) : location->open(copy); !opened)
     return opened;
@@ -104,12 +105,12 @@ Result<void> Source::open_location(const Descriptor& copy) {
 
 Result<void> Source::open_current() {
   if (!locations_[index_]) {
-    Descriptor& copy = copies_[index_];
+    io::Descriptor& copy = copies_[index_];
     Result<void> opened = open_location(copy);
     if (opened && !copy && !locations_[index_]->is_repeatable() &&
         (copy_ == Copy::kEverything || (copy_ == Copy::kTables && locations_[index_]->is_table())))
-      opened =
-          locations_[index_]->copy().and_then([&](Descriptor file) { return open_location(copy = std::move(file)); });
+      opened = locations_[index_]->copy().and_then(
+          [&](io::Descriptor file) { return open_location(copy = std::move(file)); });
     if (!opened) return located(opened.error(), false);
   }
   current_ = locations_[index_].get();
@@ -218,7 +219,7 @@ void Source::finish_current() {
     add_file_remark(summary_.remarks, remark);
   }
   if (!empty || lacking_ > 0) sampled_ = current_->available();
-  if (const event_files::FileInfo* info = current_->info()) {
+  if (const records::FileInfo* info = current_->info()) {
     repeated_headers_ += info->repeated_headers;
     numbered_header_ |= info->numbered_header;
     unnamed_field_ |= info->unnamed_column != 0 || (info->separator == '\0' && std::ranges::count(sampled_, "") > 0);
@@ -248,7 +249,7 @@ Result<bool> Source::advance() {
 Result<bool> Source::next(SourceRecord& record) {
   while (!control_.stopped()) {
     if (selected_) {
-      const Result<const event_files::Record*> read = current_->next();
+      const Result<const records::Record*> read = current_->next();
       if (!read) return located(read.error(), false);
       last_ = *read;
       if (last_ != nullptr) {
@@ -259,12 +260,12 @@ Result<bool> Source::next(SourceRecord& record) {
     }
     if (Result<bool> more = advance(); !more || !*more) return more;
   }
-  return cancelled();
+  return records::cancelled();
 }
 
 /// False if the record is skipped.
-Result<bool> Source::accept(const event_files::Record& read, SourceRecord& record) {
-  if (!read.problem.empty() && is_tool_message(read.json)) return false;
+Result<bool> Source::accept(const records::Record& read, SourceRecord& record) {
+  if (!read.problem.empty() && records::is_tool_message(read.json)) return false;
   if (!read.problem.empty())
     return bad_record(
         {ErrorCode::kInvalid, options_.redact ? without_quoted(std::string(read.problem)) : std::string(read.problem)});
@@ -276,7 +277,7 @@ Result<bool> Source::accept(const event_files::Record& read, SourceRecord& recor
             read.json,
             read.line == possible_header_ && read.line != 0};
   if (!plain_ && !complete_fields(record)) return false;
-  if (const KafkaRecord* kafka = current_->message(); kafka != nullptr)
+  if (const records::KafkaRecord* kafka = current_->message(); kafka != nullptr)
     if (Result<bool> fresh = place_message(*kafka, record); !fresh || !*fresh) return fresh;
   const auto has_value = [](const Field& field) { return field.kind == Field::Kind::kText && !field.text.empty(); };
   if (read.tombstone || !unseen_.empty() || first_lacking_ ||
@@ -357,7 +358,7 @@ Result<bool> Source::lacks_id(size_t field, Field::Kind kind) {
 }
 
 /// False if the same offset was read before.
-Result<bool> Source::place_message(const KafkaRecord& message, SourceRecord& record) {
+Result<bool> Source::place_message(const records::KafkaRecord& message, SourceRecord& record) {
   constexpr int64_t kLatestMilliseconds = INT64_MAX / 1'000'000;
   if (message.timestamp_ms > 0 && message.timestamp_ms < kLatestMilliseconds) {
     record.timestamp = Time{} + 1_ms * message.timestamp_ms;
@@ -417,13 +418,13 @@ tl::unexpected<Error> Source::missing_field(size_t field) const {
 }
 
 std::string Source::shown_location() const {
-  const std::string location = without_password(part().address.location);
+  const std::string location = secrets::without_password(part().address.location);
   return options_.redact && part().found ? without_folder_values(location) : location;
 }
 
 tl::unexpected<Error> Source::located(Error error, bool at_record) const {
   std::string place = shown_location();
-  const KafkaRecord* const kafka = at_record ? current_->message() : nullptr;
+  const records::KafkaRecord* const kafka = at_record ? current_->message() : nullptr;
   if (kafka != nullptr && kafka->line == 0)
     place += fmt::format(", partition {}, offset {}", kafka->partition, kafka->offset);
   else if (at_record)
@@ -439,14 +440,14 @@ tl::unexpected<Error> Source::error_in(size_t field, const Error& error) const {
                  true);
 }
 
-event_files::ColumnOptions Source::column_options() const {
+records::ColumnOptions Source::column_options() const {
   const char separator = current_->separator();
   return {separator == '\0' || computed_ ? "point" : options_.reading.decimal_mark, options_.reading.time_format,
           separator, "--"};
 }
 
-event_files::DateOrder Source::date_order() const {
-  using event_files::DateOrder;
+records::DateOrder Source::date_order() const {
+  using records::DateOrder;
   const std::string& format = options_.reading.time_format;
   return format == "dmy" ? DateOrder::kDayFirst : format == "mdy" ? DateOrder::kMonthFirst : DateOrder::kUnknown;
 }
@@ -457,11 +458,11 @@ Result<Time> Source::time_in(size_t field) {
   auto column = times_.find(field);
   const bool first = column == times_.end();
   if (first) {
-    event_files::ColumnOptions options = column_options();
+    records::ColumnOptions options = column_options();
     // --time-format describes the user's own fields.
     if (fields_[field].starts_with("kafka.") || computed_) options.time_format = "auto";
     // A unit is for the side that has numbers.
-    if (options.time_format != "dmy" && options.time_format != "mdy" && is_date(cell.text))
+    if (options.time_format != "dmy" && options.time_format != "mdy" && records::is_date(cell.text))
       options.time_format = "auto";
     column = times_.try_emplace(field, options).first;
   }
@@ -469,7 +470,7 @@ Result<Time> Source::time_in(size_t field) {
   if (!ns) return error_in(field, ns.error());
   if (!first) return Time{*ns};
   constexpr int64_t kYear2001 = 978'307'200'000'000'000;
-  event_files::TimeColumn guesser({});
+  records::TimeColumn guesser({});
   if (*ns < kYear2001 / 100 && guesser.parse(cell.text).value_or(0) > kYear2001)
     return error_in(field, {ErrorCode::kInvalid,
                             fmt::format("wrong time unit: with --time-format {}, '{}' is {}",

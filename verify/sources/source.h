@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "oracle/events/columns.h"
+#include "io/records/text/columns.h"
 #include "verify/sources/listing.h"
 #include "verify/sources/location.h"
 #include "verify/sources/order.h"
@@ -18,7 +18,7 @@ namespace wavetank::verify {
 
 /// Valid until the next call of Source::next.
 struct SourceRecord {
-  std::span<const event_files::Field> fields;
+  std::span<const records::Field> fields;
   uint32_t partition = 0;  ///< an index into Source::partitions()
   int64_t position = 0;
   Time timestamp = Time::never();  ///< Kafka's
@@ -47,9 +47,9 @@ bool names_field(const std::string& name, const std::string& field);
 class Source {
  public:
   /// `options` and `control` must outlive the source.
-  Source(Dataset dataset, const Options& options, Control& control);
+  Source(Dataset dataset, const Options& options, records::Control& control);
   /// Rows that a query or a job has computed, as for Location::open_rows.
-  Source(std::string name, event_files::StreamPointer rows, const Options& options, Control& control);
+  Source(std::string name, records::StreamPointer rows, const Options& options, records::Control& control);
 
   /// Which pipes and query results are copied to a temporary file, so that rewind() can read them again.
   enum class Copy : uint8_t { kNothing, kTables, kEverything };
@@ -79,9 +79,9 @@ class Source {
   /// As TimeColumn::doubt, of a field that time_in() has parsed.
   const Error& time_doubt(size_t field) const { return times_.at(field).doubt(); }
   /// The options for parsing numbers in the current file.
-  event_files::ColumnOptions column_options() const;
+  records::ColumnOptions column_options() const;
   /// As the option time_format gives it.
-  event_files::DateOrder date_order() const;
+  records::DateOrder date_order() const;
   /// `error`, said of a field of the last record.
   tl::unexpected<Error> error_in(size_t field, const Error& error) const;
   tl::unexpected<Error> error_at_record(Error error) const { return located(std::move(error), true); }
@@ -105,7 +105,7 @@ class Source {
   /// Whether a partition starts after offset 0.
   bool is_trimmed(uint32_t partition) const { return partitions_.is_trimmed(partition); }
   /// The Kafka record behind the last record; nullptr for CSV and JSON lines.
-  const KafkaRecord* message() const { return current_->message(); }
+  const records::KafkaRecord* message() const { return current_->message(); }
   OutputClock clock() const { return clock_; }
   /// Complete once next() has returned false.
   SourceSummary summary() const;
@@ -113,45 +113,45 @@ class Source {
  private:
   Result<void> list();
   Result<void> open_current();
-  Result<void> open_location(const Descriptor& copy);
+  Result<void> open_location(const io::Descriptor& copy);
   Result<void> select_current();
   void choose_order_field();
   size_t add_hidden_field(const std::string& name, bool optional);
   void finish_current();
   Result<bool> advance();
   bool complete_fields(SourceRecord& record);
-  const event_files::Field& field_at(size_t field) const;
+  const records::Field& field_at(size_t field) const;
   std::string shown_location() const;
-  Result<bool> accept(const event_files::Record& read, SourceRecord& record);
-  Result<bool> place_message(const KafkaRecord& message, SourceRecord& record);
+  Result<bool> accept(const records::Record& read, SourceRecord& record);
+  Result<bool> place_message(const records::KafkaRecord& message, SourceRecord& record);
   uint32_t partition_for(std::string_view topic, int64_t number, bool lines);
   Result<bool> check_fields(SourceRecord& record, bool tombstone);
-  Result<bool> lacks_id(size_t field, event_files::Field::Kind kind);
+  Result<bool> lacks_id(size_t field, records::Field::Kind kind);
   Result<bool> bad_record(Error error);
   Error with_advice(Error error, bool truncated) const;
   tl::unexpected<Error> located(Error error, bool at_record) const;
 
   Dataset dataset_;
   const Options& options_;
-  Control& control_;
+  records::Control& control_;
   Selection selection_;
-  event_files::StreamPointer rows_;
+  records::StreamPointer rows_;
   bool computed_ = false;
   Copy copy_ = Copy::kNothing;
   bool keep_possible_headers_ = false;
   bool listed_ = false;
   std::vector<Part> parts_;
   std::vector<Remark> listing_remarks_;
-  std::vector<Descriptor> copies_;  // of each part
+  std::vector<io::Descriptor> copies_;  // of each part
   std::vector<std::unique_ptr<Location>> locations_;
   size_t index_ = 0;
   Location* current_ = nullptr;
   bool selected_ = false;
   Partitions partitions_;
   uint32_t file_partition_ = 0;
-  const event_files::Record* last_ = nullptr;
-  std::vector<event_files::Field> completed_;
-  std::vector<event_files::Field> patched_;
+  const records::Record* last_ = nullptr;
+  std::vector<records::Field> completed_;
+  std::vector<records::Field> patched_;
   std::optional<OrderColumn> order_column_;
   std::vector<size_t> unseen_;  // selected fields that no record had yet
   bool table_ = false;
@@ -171,7 +171,7 @@ class Source {
   bool plain_ = true;  // complete_fields() has nothing to do
   uint64_t possible_header_ = 0;
   uint64_t records_before_ = 0;
-  std::map<size_t, event_files::TimeColumn> times_;
+  std::map<size_t, records::TimeColumn> times_;
   OutputClock clock_ = OutputClock::kNone;
   SourceSummary summary_;
 };

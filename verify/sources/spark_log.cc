@@ -3,10 +3,10 @@
 
 #include <fmt/format.h>
 
-#include "oracle/events/columns.h"
-#include "oracle/events/text.h"
-#include "verify/sources/json_tree.h"
-#include "verify/sources/url.h"
+#include "io/records/json_tree.h"
+#include "io/records/text/columns.h"
+#include "io/records/text/text.h"
+#include "io/secrets/url.h"
 
 namespace wavetank::verify {
 
@@ -17,21 +17,19 @@ Result<SparkLog> SparkLog::read(const std::filesystem::path& sink) {
   for (std::filesystem::directory_iterator entry(sink / kFolder, error), end; entry != end; entry.increment(error)) {
     const std::filesystem::path& path = entry->path();
     const bool compact = path.extension() == ".compact";
-    const std::optional<uint64_t> batch =
-        event_files::plain_integer((compact ? path.stem() : path.filename()).string());
+    const std::optional<uint64_t> batch = records::plain_integer((compact ? path.stem() : path.filename()).string());
     if (batch && (compact || !batches.contains(*batch))) batches[*batch] = path;
     if (batch && compact) next = std::max(next, *batch);
   }
   const std::string folder = (sink / kFolder).string();
-  if (error) return event_files::invalid(fmt::format("{}: cannot read the folder: {}", folder, error.message()));
+  if (error) return records::invalid(fmt::format("{}: cannot read the folder: {}", folder, error.message()));
   SparkLog log;
   for (auto batch = batches.lower_bound(next); batch != batches.end(); ++batch, ++next) {
     if (batch->first != next)
-      return event_files::invalid(
-          fmt::format("{}: batch {} is missing, so Spark cannot read this folder", folder, next),
-          "if the folder is a copy, copy it again");
+      return records::invalid(fmt::format("{}: batch {} is missing, so Spark cannot read this folder", folder, next),
+                              "if the folder is a copy, copy it again");
     if (const Result<void> read = log.read_batch(batch->second.string()); !read)
-      return event_files::invalid(fmt::format("{}: {}", batch->second.string(), read.error().message));
+      return records::invalid(fmt::format("{}: {}", batch->second.string(), read.error().message));
   }
   return log;
 }
@@ -39,24 +37,23 @@ Result<SparkLog> SparkLog::read(const std::filesystem::path& sink) {
 Result<void> SparkLog::read_batch(const std::string& path) {
   batch_files_.push_back(path);
   std::vector<std::string> detected;
-  Result<event_files::StreamPointer> stream = event_files::open_file(path).and_then(
-      [&](event_files::StreamPointer bytes) { return event_files::as_text(std::move(bytes), {}, detected); });
+  Result<records::StreamPointer> stream = records::open_file(path).and_then(
+      [&](records::StreamPointer bytes) { return records::as_text(std::move(bytes), {}, detected); });
   if (!stream) return tl::unexpected(stream.error());
-  event_files::Text text(std::move(*stream), {});
-  JsonTree tree;
+  records::Text text(std::move(*stream), {});
+  records::JsonTree tree;
   for (bool first = true;; first = false) {
     const auto line = text.next_line();
     if (!line) return tl::unexpected(line.error());
-    const std::string_view json = event_files::strip(line->value_or(""));
-    if (first && json != "v1") return event_files::invalid("the first line is not v1, the version of Spark's log");
+    const std::string_view json = records::strip(line->value_or(""));
+    if (first && json != "v1") return records::invalid("the first line is not v1, the version of Spark's log");
     if (!*line) return {};
     if (first || json.empty()) continue;
-    const JsonNode* const entry = tree.parse(json);
+    const records::JsonNode* const entry = tree.parse(json);
     const std::string uri(entry == nullptr ? "" : (*entry)["path"].text);
     if (uri.empty())
-      return event_files::invalid(
-          fmt::format("line {} is truncated, or is not an entry of Spark's log", text.line - 1));
-    const std::string name = percent_decoded(uri.substr(uri.rfind('/') + 1));
+      return records::invalid(fmt::format("line {} is truncated, or is not an entry of Spark's log", text.line - 1));
+    const std::string name = secrets::percent_decoded(uri.substr(uri.rfind('/') + 1));
     for (auto [known, end] = entries_.equal_range(name); known != end;)
       known = known->second.uri == uri ? entries_.erase(known) : std::next(known);
     if ((*entry)["action"].text != "delete") entries_.emplace(name, Entry{uri});
@@ -67,7 +64,7 @@ bool SparkLog::take(const std::filesystem::path& relative) {
   const std::string suffix = "/" + relative.string();
   for (auto [entry, end] = entries_.equal_range(relative.filename().string()); entry != end; ++entry) {
     const std::string uri = "/" + entry->second.uri;
-    if (uri.ends_with(suffix) || percent_decoded(uri).ends_with(suffix)) return entry->second.taken = true;
+    if (uri.ends_with(suffix) || secrets::percent_decoded(uri).ends_with(suffix)) return entry->second.taken = true;
   }
   return false;
 }

@@ -5,23 +5,23 @@
 
 #include <algorithm>
 
-#include "oracle/events/text.h"
+#include "io/records/text/text.h"
 #include "verify/sources/type_remarks.h"
 
 namespace wavetank::verify {
 
-size_t SpellingLog::add_spaces(size_t field, std::string_view record, const event_files::Field& value) {
-  const std::string_view text = event_files::strip(value.text);
+size_t SpellingLog::add_spaces(size_t field, std::string_view record, const records::Field& value) {
+  const std::string_view text = records::strip(value.text);
   const size_t spaces = value.trimmed + value.text.size() - text.size();
   if (spaces == 0) return 0;
   (value.trimmed > 0 ? fields_[field].trimmed : fields_[field].kept) = true;
-  fields_[field].spaces += mix64(hash_text(text) + mix64(hash_text(record) + spaces));
+  fields_[field].spaces += mix64(records::hash_text(text) + mix64(records::hash_text(record) + spaces));
   return spaces;
 }
 
-void SpellingLog::add_narrowed(size_t field, Speller& speller) {
-  const Speller::Narrowed part = speller.take_narrowed();
-  Speller::Narrowed& sum = fields_[field].narrowed;
+void SpellingLog::add_narrowed(size_t field, records::Speller& speller) {
+  const records::Speller::Narrowed part = speller.take_narrowed();
+  records::Speller::Narrowed& sum = fields_[field].narrowed;
   sum = {sum.values + part.values, sum.hashes + part.hashes, std::max(sum.largest, part.largest)};
 }
 
@@ -44,8 +44,8 @@ void SpellingLog::report(const SpellingLog& other, std::span<const std::string> 
                   fmt::format("Spaces around the values of {} were not compared, because a CSV file has spaces around "
                               "unquoted values.",
                               names[i])});
-    const Speller::Narrowed& own = fields_[i].narrowed;
-    const Speller::Narrowed& others = other.fields_[i].narrowed;
+    const records::Speller::Narrowed& own = fields_[i].narrowed;
+    const records::Speller::Narrowed& others = other.fields_[i].narrowed;
     if (own.hashes != others.hashes && (own.values == 0 || others.values == 0 || !miscounted))
       add_tolerated(result.tolerated,
                     {names[i], std::max(own.values, others.values), std::max(own.largest, others.largest)});

@@ -7,9 +7,9 @@
 #include <string_view>
 #include <vector>
 
-#include "oracle/events/reader.h"
+#include "io/records/cells.h"
+#include "io/records/text/reader.h"
 #include "verify/result/verification.h"
-#include "verify/sources/cells.h"
 
 namespace wavetank::verify {
 
@@ -22,12 +22,13 @@ class SpellingLog {
   /// `written` is compared as the number or boolean `plain`. `typed`: the format shows that it is no text.
   void add_value(size_t field, std::string_view record, std::string_view written, std::string_view plain, bool typed) {
     fields_[field].untyped |= !typed;
-    if (written != plain) fields_[field].respelled += mix64(hash_text(written) + mix64(hash_text(record)));
+    if (written != plain)
+      fields_[field].respelled += mix64(records::hash_text(written) + mix64(records::hash_text(record)));
   }
   /// Notes the spaces around a text, and returns their number of bytes.
-  size_t add_spaces(size_t field, std::string_view record, const event_files::Field& value);
+  size_t add_spaces(size_t field, std::string_view record, const records::Field& value);
   /// Takes the floats that `speller` has narrowed since the last call.
-  void add_narrowed(size_t field, Speller& speller);
+  void add_narrowed(size_t field, records::Speller& speller);
 
   /// Whether the reader removed the spaces around an unquoted value, so that it is unknown if they belong to it.
   bool has_trimmed(size_t field) const { return fields_[field].trimmed; }
@@ -47,7 +48,7 @@ class SpellingLog {
     bool untyped = false;
     bool trimmed = false;
     bool kept = false;
-    Speller::Narrowed narrowed;
+    records::Speller::Narrowed narrowed;
   };
   std::vector<Entry> fields_;
 };

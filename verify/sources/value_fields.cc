@@ -4,12 +4,12 @@
 #include <algorithm>
 #include <charconv>
 
-#include "oracle/events/columns.h"
+#include "io/records/text/columns.h"
 
 namespace wavetank::verify {
 namespace {
 
-using event_files::Field;
+using records::Field;
 
 Field text_field(std::optional<std::string_view> text) {
   return text ? Field{Field::Kind::kText, *text} : Field{Field::Kind::kNull, {}};
@@ -27,7 +27,7 @@ Field part_of(std::string_view text, char delimiter, size_t index) {
     if (at == std::string_view::npos) return {};
     text.remove_prefix(at + 1);
   }
-  return {Field::Kind::kText, event_files::strip(text.substr(0, text.find(delimiter)))};
+  return {Field::Kind::kText, records::strip(text.substr(0, text.find(delimiter)))};
 }
 
 bool has_path(std::string_view json, const std::string& path) {
@@ -40,12 +40,12 @@ bool has_path(std::string_view json, const std::string& path) {
 }  // namespace
 
 JsonPaths::JsonPaths(const std::vector<std::string>& paths)
-    : text_(event_files::memory_stream({}), {.fields = paths}), records_(text_) {
+    : text_(records::memory_stream({}), {.fields = paths}), records_(text_) {
   text_.info.found.resize(paths.size());
 }
 
-const event_files::Record& JsonPaths::read(std::string_view json) {
-  padded_.assign(json).append(event_files::Buffer::kPadding, ' ');
+const records::Record& JsonPaths::read(std::string_view json) {
+  padded_.assign(json).append(records::Buffer::kPadding, ' ');
   record_ = {};
   records_.read(std::string_view(padded_).substr(0, json.size()), record_);
   return record_;
@@ -64,7 +64,8 @@ std::string_view json_object_in(std::string_view bytes) {
   return bytes.substr(first, bytes.find_last_not_of(" \t\r\n") + 1 - first);
 }
 
-ValueFields::ValueFields(const std::vector<std::string>& names, const KafkaRecord& first) : fields_(names.size()) {
+ValueFields::ValueFields(const std::vector<std::string>& names, const records::KafkaRecord& first)
+    : fields_(names.size()) {
   const std::string_view value = first.value.value_or("");
   for (const std::string& name : names) selections_.push_back(select(name, value));
   for (const char delimiter : {'\t', ';', '|', ' '})
@@ -103,20 +104,20 @@ ValueFields::Selection ValueFields::select(const std::string& name, std::string_
     return {Origin::kKeyPath, key_paths_.size() - 1};
   }
   if (in_value || (prefix != "payload" && prefix != "value")) path = name;
-  if (const uint64_t part = event_files::plain_integer(path).value_or(0); part > 0 && json.empty())
+  if (const uint64_t part = records::plain_integer(path).value_or(0); part > 0 && json.empty())
     return {Origin::kPart, part - 1};
   needs_json_ = true;
   value_paths_.push_back(path);
   return {Origin::kValuePath, value_paths_.size() - 1};
 }
 
-const event_files::Record& ValueFields::read(const KafkaRecord& record) {
+const records::Record& ValueFields::read(const records::KafkaRecord& record) {
   record_ = {.line = record.line, .fields = fields_, .tombstone = !record.value};
   in_value_ = in_key_ = {};
   const std::string_view json = json_object_in(record.value ? *record.value : record.key.value_or(""));
   if (record.value) record_.json = json;
   if (!json.empty() && !value_paths_.empty()) {
-    const event_files::Record& parsed = value_->read(json);
+    const records::Record& parsed = value_->read(json);
     if (parsed.problem.empty()) in_value_ = parsed.fields;
     if (record.value && needs_json_) record_.problem = parsed.problem;
     record_.deleted = parsed.deleted;
@@ -128,7 +129,7 @@ const event_files::Record& ValueFields::read(const KafkaRecord& record) {
                             "text as `payload.1`";
   }
   if (const std::string_view key = key_paths_.empty() ? "" : json_object_in(record.key.value_or("")); !key.empty())
-    if (const event_files::Record& parsed = key_->read(key); parsed.problem.empty()) in_key_ = parsed.fields;
+    if (const records::Record& parsed = key_->read(key); parsed.problem.empty()) in_key_ = parsed.fields;
   for (size_t i = 0; i < fields_.size(); ++i) {
     const Selection& selection = selections_[i];
     fields_[i] = field_of(selections_[i], record);
@@ -139,7 +140,7 @@ const event_files::Record& ValueFields::read(const KafkaRecord& record) {
   return record_;
 }
 
-Field ValueFields::field_of(Selection& selection, const KafkaRecord& record) const {
+Field ValueFields::field_of(Selection& selection, const records::KafkaRecord& record) const {
   switch (selection.origin) {
     case Origin::kValuePath:
       return in_value_.empty() ? Field{} : in_value_[selection.index];

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "oracle/events/json_records.h"
-#include "verify/sources/messages.h"
+#include "io/records/messages.h"
+#include "io/records/text/json_records.h"
 
 namespace wavetank::verify {
 
@@ -17,13 +17,13 @@ class JsonPaths {
  public:
   explicit JsonPaths(const std::vector<std::string>& paths);
   /// The result is valid until the next call.
-  const event_files::Record& read(std::string_view json);
-  const event_files::FileInfo& info() const { return text_.info; }
+  const records::Record& read(std::string_view json);
+  const records::FileInfo& info() const { return text_.info; }
 
  private:
-  event_files::Text text_;
-  event_files::JsonRecords records_;
-  event_files::Record record_;
+  records::Text text_;
+  records::JsonRecords records_;
+  records::Record record_;
   std::string padded_;
 };
 
@@ -34,10 +34,10 @@ class ValueFields {
  public:
   /// A name without a prefix is a field of the value if `first` has one, and otherwise its Kafka key, timestamp,
   /// partition, offset or topic. `payload.2` is the second part of a delimited text.
-  ValueFields(const std::vector<std::string>& names, const KafkaRecord& first);
+  ValueFields(const std::vector<std::string>& names, const records::KafkaRecord& first);
 
   /// For a tombstone, fields of the value are taken from a JSON key. The result is valid until the next call.
-  const event_files::Record& read(const KafkaRecord& record);
+  const records::Record& read(const records::KafkaRecord& record);
   /// The names that could have been selected in the first records.
   std::vector<std::string> available() const;
   /// A name that was taken for metadata, although a later value has such a field; "" if there is none.
@@ -54,7 +54,7 @@ class ValueFields {
 
   static std::optional<Origin> metadata_named(std::string_view name);
   Selection select(const std::string& name, std::string_view first_value);
-  event_files::Field field_of(Selection& selection, const KafkaRecord& record) const;
+  records::Field field_of(Selection& selection, const records::KafkaRecord& record) const;
 
   std::vector<std::string> value_paths_;
   std::vector<std::string> key_paths_;
@@ -65,10 +65,10 @@ class ValueFields {
   bool needs_json_ = false;
   std::string ambiguous_;
   // Of the current record:
-  std::span<const event_files::Field> in_value_;
-  std::span<const event_files::Field> in_key_;
-  std::vector<event_files::Field> fields_;
-  event_files::Record record_;
+  std::span<const records::Field> in_value_;
+  std::span<const records::Field> in_key_;
+  std::vector<records::Field> fields_;
+  records::Record record_;
 };
 
 }  // namespace wavetank::verify

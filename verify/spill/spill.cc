@@ -16,7 +16,7 @@ constexpr uint64_t kLargestBlock = 65536;
 
 }  // namespace
 
-SpillStore::SpillStore(const Options& options, Control& control)
+SpillStore::SpillStore(const Options& options, records::Control& control)
     : options_(options),
       control_(control),
       block_bytes_(std::clamp(options.memory / (32 * kSpillPartitions), kSmallestBlock, kLargestBlock)),
@@ -25,14 +25,15 @@ SpillStore::SpillStore(const Options& options, Control& control)
 SpillStore::Block SpillStore::keep(std::unique_ptr<char[]>& buffer, size_t size) {
   if (room_.fetch_sub(static_cast<int64_t>(std::max(size, block_bytes_))) > 0) return {std::move(buffer), 0, size};
   std::call_once(opened_, [&] {
-    Result<Descriptor> file = temporary_file(options_.temp_dir);
+    Result<io::Descriptor> file = records::temporary_file(options_.temp_dir);
     if (file)
       file_ = std::move(*file);
     else
       control_.fail(file.error());
   });
   const uint64_t offset = file_end_.fetch_add(size);
-  if (const Result<void> written = write_temporary(file_, {buffer.get(), size}, offset, options_.temp_dir); !written)
+  if (const Result<void> written = records::write_temporary(file_, {buffer.get(), size}, offset, options_.temp_dir);
+      !written)
     control_.fail(written.error());
   return {nullptr, offset, size};
 }

@@ -9,9 +9,9 @@
 #include <string_view>
 #include <vector>
 
-#include "verify/control.h"
+#include "io/records/control.h"
+#include "io/records/descriptor.h"
 #include "verify/options.h"
-#include "verify/sources/descriptor.h"
 
 namespace wavetank::verify {
 
@@ -31,7 +31,7 @@ class SpillStore {
   };
 
   /// Keeps blocks in up to 40 % of `options.memory`. Both arguments must outlive the store.
-  SpillStore(const Options& options, Control& control);
+  SpillStore(const Options& options, records::Control& control);
 
   /// Takes `buffer` if the block stays in memory.
   Block keep(std::unique_ptr<char[]>& buffer, size_t size);
@@ -45,12 +45,12 @@ class SpillStore {
 
  private:
   const Options& options_;
-  Control& control_;
+  records::Control& control_;
   size_t block_bytes_;
   std::atomic<int64_t> room_;
   std::atomic<uint64_t> file_end_ = 0;
   std::once_flag opened_;
-  Descriptor file_;
+  io::Descriptor file_;
 };
 
 /// Written by one thread, then read any number of times. An entry never spans two blocks.

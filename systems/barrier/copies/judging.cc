@@ -114,7 +114,7 @@ class JudgedCopies final : public CopiesInstance, public scenarios::TimedOutput 
   std::vector<faults::LedgerEntry> ledger_;    // with what each copy adds to it
   std::vector<scenarios::RunResult> results_;  // by copy
   std::vector<const pipeline::Deployment*> deployments_;
-  pipeline::ConsumerEvidence consumer_;  // of all copies together
+  scenarios::ConsumerEvidence consumer_;  // of all copies together
 };
 
 std::string JudgedCopies::event_text(const Event& event) const {
@@ -278,9 +278,9 @@ std::vector<NamedInvariant> JudgedCopies::invariants() {
   std::vector<NamedInvariant> all;
   for (const Finding& finding : merged)
     if (finding.invariant == "latency")
-      all.push_back(pipeline::check_latency(consumer_));
+      all.push_back(scenarios::check_latency(consumer_));
     else if (finding.invariant == "output-gap" && !by_key())
-      all.push_back(pipeline::check_output_gap(consumer_));
+      all.push_back(scenarios::check_output_gap(consumer_));
     else if (finding.invariant == "output-size" && finished)
       all.push_back(pipeline::check_output_size(pipeline::expected_sizes(whole())));
     else

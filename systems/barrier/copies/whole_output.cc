@@ -76,10 +76,10 @@ void join_output_logs(std::span<const pipeline::Deployment* const> copies, pipel
       total = {std::max(total.at, growth.back().at), total.records + growth.back().records};
 }
 
-pipeline::ConsumerEvidence measure_whole_output(const pipeline::Deployment& whole,
-                                                const std::deque<PipelineCopy>& copies,
-                                                std::span<const scenarios::RunResult> results,
-                                                const scenarios::Measurements& measured) {
+scenarios::ConsumerEvidence measure_whole_output(const pipeline::Deployment& whole,
+                                                 const std::deque<PipelineCopy>& copies,
+                                                 std::span<const scenarios::RunResult> results,
+                                                 const scenarios::Measurements& measured) {
   pipeline::JobCourse course{
       .running = Time{}, .finished = true, .commit_wait = normal_commit_wait(*whole.scenario), .cause = {}};
   course.recoveries = measured.episodes;
@@ -93,7 +93,8 @@ pipeline::ConsumerEvidence measure_whole_output(const pipeline::Deployment& whol
     course.finished &= own.finished;
   }
   // The history is needed for its fault marks, which every copy has.
-  pipeline::ConsumerEvidence evidence = pipeline::measure_consumer(whole, copies.front().history, course, measured.end);
+  scenarios::ConsumerEvidence evidence =
+      pipeline::measure_consumer(whole, copies.front().history, course, measured.end);
   const auto latency_of = [](const scenarios::RunResult& result) {
     return result.consumer.value_or(scenarios::ConsumerView{}).latency;
   };

@@ -4,9 +4,9 @@
 #include <span>
 
 #include "scenarios/result.h"
+#include "scenarios/run/consumer_evidence.h"
 #include "scenarios/run/extended_instance.h"
 #include "systems/barrier/copies/instance.h"
-#include "systems/pipeline/checks/consumer_evidence.h"
 
 namespace wavetank::barrier {
 
@@ -15,9 +15,9 @@ void join_output_logs(std::span<const pipeline::Deployment* const> copies, pipel
 
 /// Latency over all results, and the gaps in which no copy committed any. With `by_key`, no copy stands in for
 /// another, so the longest gap is that of any single copy. Causes are taken from `results`, those of the copies.
-pipeline::ConsumerEvidence measure_whole_output(const pipeline::Deployment& whole,
-                                                const std::deque<PipelineCopy>& copies,
-                                                std::span<const scenarios::RunResult> results,
-                                                const scenarios::Measurements& measured);
+scenarios::ConsumerEvidence measure_whole_output(const pipeline::Deployment& whole,
+                                                 const std::deque<PipelineCopy>& copies,
+                                                 std::span<const scenarios::RunResult> results,
+                                                 const scenarios::Measurements& measured);
 
 }  // namespace wavetank::barrier

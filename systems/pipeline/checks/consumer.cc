@@ -133,7 +133,7 @@ class ConsumerMeter {
         growth.empty() ? 0 : (growth.back().records - deployment.tail.records_at(Time{})) / kLatencySample, 1);
   }
 
-  ConsumerEvidence measure() {
+  scenarios::ConsumerEvidence measure() {
     for (const engine::TopicPlan& topic : deployment_.plan.topics)
       if (!topic.input) add_sink(topic);
     evidence_.view.fault_gaps = fault_gaps_.gaps();
@@ -367,14 +367,14 @@ class ConsumerMeter {
   uint64_t stride_ = 1;
   uint64_t to_skip_ = 0;
   std::pair<bool, Duration> slowest_;  // whether censored, and how long
-  ConsumerEvidence evidence_;
+  scenarios::ConsumerEvidence evidence_;
 };
 
 }  // namespace
 
-ConsumerEvidence measure_consumer(const Deployment& deployment, const faults::History& history, const JobCourse& job,
-                                  Time until) {
-  ConsumerEvidence evidence = ConsumerMeter(deployment, history, job, until).measure();
+scenarios::ConsumerEvidence measure_consumer(const Deployment& deployment, const faults::History& history,
+                                             const JobCourse& job, Time until) {
+  scenarios::ConsumerEvidence evidence = ConsumerMeter(deployment, history, job, until).measure();
   const scenarios::Scenario& scenario = *deployment.scenario;
   evidence.gap_limit = expected_output(scenario).output_gap;
   evidence.latency_limits = expected_output(scenario).latency;

@@ -8,7 +8,7 @@
 
 #include "faults/finding.h"
 #include "faults/history.h"
-#include "systems/pipeline/checks/consumer_evidence.h"
+#include "scenarios/run/consumer_evidence.h"
 #include "systems/pipeline/checks/result_clock.h"
 #include "systems/pipeline/run/deployment.h"
 
@@ -46,7 +46,7 @@ struct JobCourse {
 /// The output gaps and latencies of all sinks, as observed up to `until`; docs/results.md defines them. The world need
 /// not have ended. Takes O(n) for n results; if the job has not finished, it also evaluates the reference over the
 /// input that has arrived, to count the results that are overdue.
-ConsumerEvidence measure_consumer(const Deployment& deployment, const faults::History& history, const JobCourse& job,
-                                  Time until);
+scenarios::ConsumerEvidence measure_consumer(const Deployment& deployment, const faults::History& history,
+                                             const JobCourse& job, Time until);
 
 }  // namespace wavetank::pipeline

@@ -6,14 +6,6 @@
 
 namespace wavetank::pipeline {
 
-Finding Violations::finding(bool exercised, std::string summary) const {
-  Checker all = checker_;
-  if (exercised) all.pass();
-  Finding result = all.finding(Availability());
-  result.summary = std::move(summary);
-  return result;
-}
-
 NamedInvariant evidence_invariant(const scenarios::InvariantDescription& description, const WaiverReasons& of_run,
                                   std::function<Finding(Waivers&)> judge) {
   auto finish = [waivers = Waivers(description, of_run), judge = std::move(judge)](const Availability&) mutable {

@@ -11,28 +11,13 @@
 #include "env/counted.h"
 #include "faults/history.h"
 #include "scenarios/run/invariant_description.h"
+#include "scenarios/run/violations.h"
 #include "systems/pipeline/checks/waiver.h"
 #include "wavetank/invariant.h"
 
 namespace wavetank::pipeline {
 
-/// A Checker for invariants that write their own summary.
-class Violations {
- public:
-  static constexpr size_t kKept = 10;  ///< witnesses
-
-  void add(std::string witness) {
-    ++count_;
-    checker_.fail(std::move(witness));
-  }
-  uint64_t count() const { return count_; }
-  /// Not exercised unless `exercised` or something was violated.
-  Finding finding(bool exercised, std::string summary) const;
-
- private:
-  Checker checker_;
-  uint64_t count_ = 0;
-};
+using scenarios::Violations;
 
 /// Constructs the invariant `Check` from `inputs`, followed by a `Waivers&` if it takes one, and applies the waivers to
 /// its finding.

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "oracle/guarantee.h"
-#include "systems/pipeline/checks/consumer_evidence.h"
+#include "scenarios/run/consumer_evidence.h"
 #include "systems/pipeline/checks/inputs.h"
 #include "systems/pipeline/invariants/building.h"
 
@@ -26,8 +26,6 @@ NamedInvariant check_ingest(std::vector<IngestEvidence> partitions, const Waiver
 NamedInvariant check_stable_output(std::vector<ReadingEvidence> readings, const WaiverReasons& of_run = {});
 NamedInvariant check_late_verdicts(std::vector<LateEvidence> late, RecordNames name_record,
                                    const WaiverReasons& of_run = {});
-NamedInvariant check_output_gap(ConsumerEvidence consumer);
-NamedInvariant check_latency(ConsumerEvidence consumer);
 
 scenarios::InvariantDescription guarantee_description(oracle::Guarantee guarantee);
 scenarios::InvariantDescription key_order_description();
@@ -35,7 +33,5 @@ scenarios::InvariantDescription output_size_description();
 scenarios::InvariantDescription ingest_description();
 scenarios::InvariantDescription stable_output_description();
 scenarios::InvariantDescription late_verdicts_description();
-scenarios::InvariantDescription output_gap_description();
-scenarios::InvariantDescription latency_description();
 
 }  // namespace wavetank::pipeline

@@ -155,8 +155,8 @@ std::vector<NamedInvariant> PipelineRun::invariants() {
   if (expect.results || expect.late || expect.dead_letters || !expect.sinks.empty())
     all.push_back(
         check_output_size(model_ && run.finished ? model_->totals().sizes : std::vector<SizeEvidence>(), run.waivers));
-  if (expect.output_gap) all.push_back(check_output_gap(consumer_));
-  if (expect.latency != faults::LatencyLimits{}) all.push_back(check_latency(consumer_));
+  if (expect.output_gap) all.push_back(scenarios::check_output_gap(consumer_));
+  if (expect.latency != faults::LatencyLimits{}) all.push_back(scenarios::check_latency(consumer_));
   std::ranges::move(engine_->invariants(run), std::back_inserter(all));
   std::ranges::move(kafka::log_invariants(log_of(context_)), std::back_inserter(all));
   return all;

@@ -91,7 +91,7 @@ class PipelineRun final : public scenarios::ExtendedInstance,
   // Set by read_back().
   std::optional<ReadBack> read_back_;
   std::unique_ptr<OutputModel> model_;  // null: the output cannot be judged
-  ConsumerEvidence consumer_;
+  scenarios::ConsumerEvidence consumer_;
 };
 
 /// For System::deploy(): a run of the engine that is constructed from the PipelineContext and `settings`.

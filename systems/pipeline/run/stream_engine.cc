@@ -48,7 +48,8 @@ JobCourse StreamEngine::course(const ReadBack& run) const {
           .writes = stateful ? SinkWrites::kAtCommit : SinkWrites::kAtOnce};
 }
 
-std::optional<Cause> StreamEngine::explain_wait(const Finding& violation, const ConsumerEvidence& consumer) const {
+std::optional<Cause> StreamEngine::explain_wait(const Finding& violation,
+                                                const scenarios::ConsumerEvidence& consumer) const {
   const StreamSystem& system = stream_system_of(scenario());
   if (!consumer.waited_for_commit(violation.invariant) || system.commit_interval_key().empty()) return {};
   const Duration interval = system.commit_interval();

@@ -102,7 +102,8 @@ class StreamEngine {
   virtual std::optional<Cause> explain(const Finding& /*violation*/) const { return {}; }
   /// Asked if nothing else explains it: advice for output that only waited for its commit. The default suits a
   /// StreamSystem.
-  virtual std::optional<Cause> explain_wait(const Finding& violation, const ConsumerEvidence& consumer) const;
+  virtual std::optional<Cause> explain_wait(const Finding& violation,
+                                            const scenarios::ConsumerEvidence& consumer) const;
 
   // Describing.
 

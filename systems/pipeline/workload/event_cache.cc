@@ -17,12 +17,12 @@ namespace {
 
 /// A stream that can be read only once, and the bytes read from it so far.
 struct Recording {
-  event_files::StreamPointer source;  ///< null after its end
+  records::StreamPointer source;  ///< null after its end
   std::string bytes;
 };
 
 /// Replays a recording, and extends it when it reaches the end.
-class Playback final : public event_files::ByteStream {
+class Playback final : public records::ByteStream {
  public:
   explicit Playback(Recording& recording) : recording_(recording) {}
 
@@ -31,7 +31,7 @@ class Playback final : public event_files::ByteStream {
       Result<size_t> count = recording_.source->read(out);
       if (!count) return count;
       if (recording_.bytes.size() + *count > limits::kEventPipeBytes)
-        return event_files::invalid(
+        return records::invalid(
             fmt::format("the pipe delivers more than the limit of {} GiB", limits::kEventPipeBytes >> 30),
             "compress the stream, or save it as a file");
       if (*count == 0) recording_.source.reset();
@@ -86,12 +86,12 @@ std::shared_ptr<const EventTable> event_table_of(const WorkloadSpec& spec) {
   if (cached.table && cached.version == version) return cached.table;
 
   const bool settled = stream || (exists && !changed_just_now(status));
-  auto table = std::make_shared<const EventTable>(read_event_table(spec, [&]() -> Result<event_files::StreamPointer> {
+  auto table = std::make_shared<const EventTable>(read_event_table(spec, [&]() -> Result<records::StreamPointer> {
     if (!stream && static_cast<uint64_t>(status.st_size) > limits::kEventFileBytes)
-      return event_files::invalid(
+      return records::invalid(
           fmt::format("the file is larger than the limit of {} GiB", limits::kEventFileBytes >> 30));
     if (!recordings.contains(path)) {
-      Result<event_files::StreamPointer> file = event_files::open_file(path);
+      Result<records::StreamPointer> file = records::open_file(path);
       if (!file || !stream) return file;
       recordings[path].source = std::move(*file);
     }

@@ -11,8 +11,8 @@
 #include "env/counted.h"
 #include "env/escape.h"
 #include "env/limits.h"
-#include "oracle/events/columns.h"
-#include "oracle/events/reader.h"
+#include "io/records/text/columns.h"
+#include "io/records/text/reader.h"
 #include "systems/pipeline/spec.h"
 #include "systems/pipeline/workload/column_plan.h"
 #include "systems/pipeline/workload/file_fields.h"
@@ -21,8 +21,8 @@
 namespace wavetank::pipeline {
 namespace {
 
-using event_files::Field;
-using event_files::invalid;
+using records::Field;
+using records::invalid;
 
 constexpr uint64_t kListedBadLines = 20;
 /// After this many, a file that must have no bad line is not read further.
@@ -35,9 +35,9 @@ constexpr std::string_view kNullKey = "(null)";
 
 int line_number(uint64_t line) { return static_cast<int>(std::min<uint64_t>(line, INT_MAX)); }
 
-event_files::ReaderOptions reader_options(const WorkloadSpec& spec) {
-  event_files::ReaderOptions options{{spec.key, spec.time}, spec.file,     spec.format,   spec.separator,
-                                     spec.header,           spec.encoding, kSettingPrefix};
+records::ReaderOptions reader_options(const WorkloadSpec& spec) {
+  records::ReaderOptions options{{spec.key, spec.time}, spec.file,     spec.format,   spec.separator,
+                                 spec.header,           spec.encoding, kSettingPrefix};
   if (!spec.value.empty()) options.fields.push_back(spec.value);
   for (const FileColumn& column : file_columns_of(spec)) options.fields.push_back(column.field);
   return options;
@@ -45,8 +45,8 @@ event_files::ReaderOptions reader_options(const WorkloadSpec& spec) {
 
 /// What a pass learns about the columns. A second pass starts with it.
 struct Columns {
-  event_files::TimeColumn times;
-  event_files::NumberColumn values;
+  records::TimeColumn times;
+  records::NumberColumn values;
   std::vector<FieldParser> fields;
 };
 
@@ -59,14 +59,14 @@ class TableBuilder {
   EventTable build(const OpenEvents& open) {
     if (spec_.decimals > uint32_t{kMostDecimals})
       return reject(0, invalid(fmt::format("workload.decimals must be 0 to {}", kMostDecimals)).value());
-    Result<event_files::StreamPointer> stream = open();
+    Result<records::StreamPointer> stream = open();
     if (!stream) return reject(0, stream.error());
-    const auto reader = event_files::Reader::open(std::move(*stream), options_);
+    const auto reader = records::Reader::open(std::move(*stream), options_);
     if (!reader) return reject(0, reader.error());
-    const event_files::FileInfo& info = (*reader)->info();
-    const event_files::ColumnOptions options{spec_.decimal_mark, spec_.time_format, info.separator, kSettingPrefix};
+    const records::FileInfo& info = (*reader)->info();
+    const records::ColumnOptions options{spec_.decimal_mark, spec_.time_format, info.separator, kSettingPrefix};
     if (!columns_) {
-      columns_.emplace(Columns{event_files::TimeColumn(options), event_files::NumberColumn(options), {}});
+      columns_.emplace(Columns{records::TimeColumn(options), records::NumberColumn(options), {}});
       for (const FileColumn& column : file_columns_of(spec_)) columns_->fields.emplace_back(column.column, options);
     }
     table_.fields_per_event = columns_->fields.size();
@@ -103,8 +103,8 @@ class TableBuilder {
   }
   bool gave_up() const { return bad_lines_ >= kHopelessBadLines && spec_.bad_lines == "fail"; }
 
-  Result<void> read_records(event_files::Reader& reader) {
-    for (event_files::Record record; !gave_up();) {
+  Result<void> read_records(records::Reader& reader) {
+    for (records::Record record; !gave_up();) {
       const Result<bool> more = reader.next(record);
       if (!more) return tl::unexpected(more.error());
       if (!*more) break;
@@ -123,7 +123,7 @@ class TableBuilder {
   }
 
   /// A column that no record has is a mistake of the scenario, not of every line.
-  bool lacks_columns(const event_files::FileInfo& info) {
+  bool lacks_columns(const records::FileInfo& info) {
     if (info.columns.empty() || (info.separator == '\0' && !saw_object_)) return false;
     std::vector<std::string> names;
     for (const std::string& name : std::span(info.columns).first(std::min(info.columns.size(), kListedColumns)))
@@ -160,7 +160,7 @@ class TableBuilder {
     return {};
   }
 
-  Result<void> add(const event_files::Record& record) {
+  Result<void> add(const records::Record& record) {
     saw_object_ = true;
     const std::span<const Field> fields = record.fields.first(head_fields());
     FileEvent event{.line = line_number(record.line), .keyless = fields[0].kind == Field::Kind::kNull};
@@ -196,7 +196,7 @@ class TableBuilder {
   /// Integers are their own keys; other texts are represented by their hash.
   Result<uint64_t> key_of(std::string_view text) {
     if (text.empty()) return invalid("the key is empty");
-    const std::optional<uint64_t> number = event_files::plain_integer(text);
+    const std::optional<uint64_t> number = records::plain_integer(text);
     const uint64_t key = number ? *number : hash_bytes(std::as_bytes(std::span(text)));
     const std::string& known = table_.keys.try_emplace(key, text).first->second;
     if (known == text) return key;
@@ -207,10 +207,10 @@ class TableBuilder {
   /// The places to round to: for floats as many as leave room for the sum of the whole column.
   std::optional<int> precision() const {
     if (spec_.decimals) return static_cast<int>(*spec_.decimals);
-    if (std::ranges::none_of(values_, event_files::looks_like_float)) return std::nullopt;
+    if (std::ranges::none_of(values_, records::looks_like_float)) return std::nullopt;
     __int128 total = 0;
     for (const Decimal& value : values_)
-      total += magnitude(saturated_to(event_files::rounded_to(value, 0), 0)) + __int128{1};
+      total += magnitude(saturated_to(records::rounded_to(value, 0), 0)) + __int128{1};
     int decimals = kFloatDecimals;
     while (decimals > 2 && !scaled_to(Decimal(total, 0), decimals)) --decimals;
     return decimals;
@@ -221,7 +221,7 @@ class TableBuilder {
     int finest_line = 0;
     for (size_t i = 0; i < values_.size(); ++i) {
       if (places && values_[i].decimals > *places) {
-        values_[i] = event_files::rounded_to(values_[i], *places);
+        values_[i] = records::rounded_to(values_[i], *places);
         ++rounded_;
         rounded_to_ = *places;
       }
@@ -237,7 +237,7 @@ class TableBuilder {
         for (size_t field = 0; field < table_.fields_per_event; ++field)
           table_.fields[kept * table_.fields_per_event + field] = table_.fields[i * table_.fields_per_event + field];
         table_.events[kept++] = event;
-      } else if (!scaled_to(event_files::rounded_to(values_[i], 0), 0)) {
+      } else if (!scaled_to(records::rounded_to(values_[i], 0), 0)) {
         bad_line(event.line, in_field(2, invalid("the value does not fit in 64 bits").value()).value());
       } else {
         const std::string message = fmt::format("the value does not fit in 64 bits with the {} that line {} has",
@@ -249,14 +249,14 @@ class TableBuilder {
     table_.events.resize(kept);
   }
 
-  void add_warnings(const event_files::FileInfo& info) {
-    for (const event_files::Warning& warning : info.warnings) report(warning.line, warning.message, warning.hint);
+  void add_warnings(const records::FileInfo& info) {
+    for (const records::Warning& warning : info.warnings) report(warning.line, warning.message, warning.hint);
     if (const Error& doubt = columns_->times.doubt(); !doubt.message.empty())
       report(0, in_field(1, doubt).value().message, doubt.hint);
     std::ranges::move(find_outliers(spec_.file, table_.events), std::back_inserter(table_.problems));
   }
 
-  void describe(const event_files::FileInfo& info) {
+  void describe(const records::FileInfo& info) {
     std::vector<std::string> parts{
         fmt::format("{} {}", quantity(table_.events.size(), "event"), describe_span(table_.events))};
     if (std::string times = columns_->times.description(); !times.empty()) parts.push_back(std::move(times));
@@ -275,7 +275,7 @@ class TableBuilder {
 
   const WorkloadSpec& spec_;
   std::optional<Columns>& columns_;
-  event_files::ReaderOptions options_;
+  records::ReaderOptions options_;
   std::optional<size_t> key_column_ = key_column_of(spec_);
   EventTable table_;
   std::deque<Decimal> values_;  // of each event, until the column's scale is known

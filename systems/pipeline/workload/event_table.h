@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "oracle/events/byte_stream.h"
+#include "io/records/text/byte_stream.h"
 #include "systems/pipeline/spec.h"
 #include "systems/pipeline/workload/workload.h"
 #include "wavetank/decimal.h"
@@ -37,7 +37,7 @@ struct EventTable {
 };
 
 /// Opens the same bytes from their start each time it is called.
-using OpenEvents = std::function<Result<event_files::StreamPointer>()>;
+using OpenEvents = std::function<Result<records::StreamPointer>()>;
 
 /// Reads the file of `spec`. Opens it a second time if a late row resolves an ambiguity in earlier ones.
 EventTable read_event_table(const WorkloadSpec& spec, const OpenEvents& open);

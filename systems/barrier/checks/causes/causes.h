@@ -6,9 +6,9 @@
 #include <optional>
 #include <vector>
 
+#include "scenarios/run/consumer_evidence.h"
 #include "systems/barrier/invariants/inputs.h"
 #include "systems/barrier/world/run_context.h"
-#include "systems/pipeline/checks/consumer_evidence.h"
 #include "systems/pipeline/checks/gathering.h"
 #include "wavetank/instance.h"
 
@@ -34,7 +34,7 @@ using Causes = std::map<std::string, Cause, std::less<>>;
 Causes attribute_to_settings(const JudgedRun& run, std::vector<std::string> violated);
 
 /// As StreamEngine::explain_wait().
-std::optional<Cause> explain_commit_wait(const Finding& violation, const pipeline::ConsumerEvidence& consumer,
+std::optional<Cause> explain_commit_wait(const Finding& violation, const scenarios::ConsumerEvidence& consumer,
                                          const scenarios::Scenario& scenario);
 
 }  // namespace wavetank::barrier

@@ -1,0 +1,99 @@
+// The resources of Flink's and Spark's Kubernetes operators, as the options that the operators derive from them.
+#include <span>
+
+#include "env/text.h"
+#include "io/config/pods.h"
+#include "io/config/remaining.h"
+
+namespace wavetank::config {
+namespace {
+
+using FieldNames = std::span<const std::pair<const char*, const char*>>;
+
+/// The fields of `spec`, without the map `configuration`, which becomes the options.
+Properties fields_of_spec(const Resource& resource, const std::string& configuration, Pods& pods) {
+  pods.options = flattened(resource.at("spec." + configuration), resource.file);
+  Properties fields;
+  for (const Property& field : flattened(resource.at("spec"), resource.file))
+    if (!field.key.starts_with(configuration + ".")) fields.add(resolved(field, Properties(), Properties()));
+  return fields;
+}
+
+void add_options(FieldNames names, Properties& fields, Pods& pods) {
+  for (const auto& [path, option] : names)
+    if (const std::optional<Property> field = fields.take({path}))
+      pods.options.push_back({option, field->value, field->place, field->unknown, field->assumed});
+}
+
+void read_flink_deployment(const Resource& deployment, Pods& pods) {
+  constexpr std::pair<const char*, const char*> kFields[] = {{"taskManager.replicas", "replicas"},
+                                                             {"taskManager.resource.cpu", "cpu"},
+                                                             {"taskManager.resources.requests.cpu", "cpu"},
+                                                             {"flinkVersion", "version"},
+                                                             {"mode", "mode"},
+                                                             {"job.parallelism", "parallelism"}};
+  Properties fields = fields_of_spec(deployment, "flinkConfiguration", pods);
+  for (const auto& [path, name] : kFields)
+    if (const std::optional<Property> field = fields.take({path})) pods.fields.set(name, *field);
+  // The TaskManagers' own template overrides the common one.
+  for (const char* path : {"spec.podTemplate.spec", "spec.taskManager.podTemplate.spec"})
+    for (const Node& container : field_at(deployment.at(path), "containers").items)
+      if (field_at(container, "name").text == "flink-main-container") pods.add_mounts(deployment.at(path), container);
+  // Amazon EMR's operator has fields of its own for high availability.
+  if (const std::optional<Property> enabled = fields.find({"jobManager.highAvailabilityEnabled"});
+      enabled && is_among(lower_case(enabled->value), "true false")) {
+    fields.take({enabled->key});
+    if (lower_case(enabled->value) == "true")
+      pods.options.insert(pods.options.begin(), {"high-availability.type", "kubernetes", enabled->place});
+  }
+  const std::optional<Property> upgrade = fields.find({"job.upgradeMode"});
+  if (upgrade && upgrade->value == "stateless")
+    pods.findings.unresolved(upgrade->key, upgrade->place + ": a deploy drops all state; it is stateless");
+  else if (!upgrade && deployment.at("spec").find("job") != nullptr)
+    pods.findings.not_simulated("deploys that drop all state (job.upgradeMode is stateless by default)");
+  account_for_remaining({.title = "FlinkDeployment",
+                         .families = "*podtemplate* *resource* image* ingress* logconfiguration* serviceaccount "
+                                     "job.jaruri job.entryclass monitoringconfiguration*",
+                         .harmless = "*nonce jobmanager.replicas job.*savepoint*"},
+                        fields, pods.findings);
+}
+
+void read_spark_application(const Resource& application, Pods& pods) {
+  constexpr std::pair<const char*, const char*> kOptions[] = {
+      {"executor.instances", "spark.executor.instances"},
+      {"executor.cores", "spark.executor.cores"},
+      {"executor.coreLimit", "spark.kubernetes.executor.limit.cores"},
+      {"dynamicAllocation.enabled", "spark.dynamicAllocation.enabled"}};
+  Properties fields = fields_of_spec(application, "sparkConf", pods);
+  pods.options.push_back({"spark.master", "k8s", pods.place});
+  // The operator adds no option for `false`, so the value in sparkConf stays.
+  if (lower_case(fields.value("dynamicAllocation.enabled")) == "false") fields.erase("dynamicAllocation.enabled");
+  add_options(kOptions, fields, pods);
+  const Property restart =
+      fields.take({"restartPolicy.type"}).value_or(implied("the operator's default restartPolicy", "Never"));
+  pods.fields.set("restart", restart);
+  // The operator does not restart a failed application without this count.
+  const std::optional<Property> retries = fields.find({"restartPolicy.onFailureRetries"});
+  if (restart.value == "OnFailure" && (!retries || retries->value == "0"))
+    pods.fields.set("restart", {"restartPolicy without onFailureRetries", "Never", restart.place});
+  // The model has neither a limit nor a backoff, so both stay unresolved under a policy that uses them.
+  if (is_among(pods.fields.value("restart"), "Always Never")) fields.take({"restartPolicy.onFailureRetries"});
+  if (pods.fields.value("restart") == "Never") fields.take({"restartPolicy.onFailureRetryInterval"});
+  account_for_remaining({.title = "SparkApplication",
+                         .families = "driver.* executor.* image* deps.* hadoopconf* volumes monitoring.* main*",
+                         .harmless = "restartpolicy.onsubmission* restartpolicy.onfailureretryinterval=[0-5]"},
+                        fields, pods.findings);
+}
+
+}  // namespace
+
+Pods operator_pods(const Resource& resource) {
+  Pods pods{.kind = resource.kind(), .name = resource.name(), .place = resource.place()};
+  if (pods.kind == "FlinkDeployment")
+    read_flink_deployment(resource, pods);
+  else
+    read_spark_application(resource, pods);
+  return pods;
+}
+
+}  // namespace wavetank::config

@@ -1,0 +1,158 @@
+// Selecting one container among the workloads. A part of a name never decides.
+#include "io/config/pods.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <set>
+
+#include "env/escape.h"
+#include "env/text.h"
+#include "io/config/api_versions.h"
+
+namespace wavetank::config {
+namespace {
+
+/// Keeps the candidates that match, if there are any.
+template <class Predicate>
+void prefer(std::vector<Pods>& candidates, Predicate matches) {
+  if (std::ranges::any_of(candidates, matches))
+    std::erase_if(candidates, [&](const Pods& each) { return !matches(each); });
+}
+
+std::set<std::string> workload_names(const std::vector<Pods>& candidates) {
+  std::set<std::string> names;
+  for (const Pods& each : candidates) names.insert(escape::excerpt(each.name));
+  return names;
+}
+
+bool runs_job_manager(const Pods& pods) { return pods.runs("jobmanager") || pods.runs("standalone-job"); }
+
+/// Checks the workloads that the import reads. The others may have any version.
+Result<void> check_workload_versions(const std::vector<Resource>& all, const std::vector<Pods>& offered,
+                                     const Pods& selected) {
+  for (const Pods& pods : offered) {
+    const bool is_selected = pods.place == selected.place && pods.name == selected.name;
+    if (!is_selected && !(selected.runs("taskmanager") && runs_job_manager(pods))) continue;
+    for (const Resource& resource : all)
+      if (resource.place() == pods.place && resource.name() == pods.name)
+        if (Result<void> known = check_api_version(resource); !known) return known;
+  }
+  return {};
+}
+
+/// The JobManager's configuration decides checkpoints and restarts, also if its TaskManagers have another.
+void add_job_manager_files(const std::vector<Pods>& all, Pods& pods) {
+  std::vector<Pods> managers = all;
+  std::erase_if(managers, [](const Pods& each) { return !runs_job_manager(each); });
+  if (!pods.runs("taskmanager") || managers.empty()) return;
+  if (managers.size() > 1)
+    return pods.findings.unresolved("jobmanager.options", "several workloads run a JobManager; give only one");
+  pods.embedded.insert(pods.embedded.end(), managers[0].embedded.begin(), managers[0].embedded.end());
+  pods.commands.insert(pods.commands.end(), managers[0].commands.begin(), managers[0].commands.end());
+}
+
+void name_other_resources(const std::vector<Resource>& all, Pods& pods) {
+  for (const Resource& resource : all) {
+    const std::string& kind = resource.kind();
+    if (is_among(kind, "HorizontalPodAutoscaler ScaledObject") &&
+        (resource.at("spec.scaleTargetRef.name").text == pods.name ||
+         resource.at("spec.scaleTargetRef.deploymentName").text == pods.name))
+      pods.findings.unresolved(kind + ".spec", resource.place() + ": the model does not change the replicas");
+    if (kind == "FlinkSessionJob")
+      pods.findings.unresolved(kind + ".spec", resource.place() + ": its parallelism and options are not read");
+  }
+}
+
+}  // namespace
+
+void Pods::set_command(const Command& arguments) {
+  commands = commands_run_by(arguments, place, environment);
+  for (const std::string& argument : arguments)
+    for (const std::string& word : words_of(replaced(replaced(argument, "${", "$"), "$", " $"), " \t\n\"'}:;"))
+      if (word.starts_with('$')) expanded.insert(letters_of(word));
+}
+
+void Pods::add_mounts(const Node& spec, const Node& container) {
+  for (auto& [path, mount] : pod_mounts(spec, container, /*is_replaced=*/true))
+    if (path != "/") mounts.insert_or_assign(path, std::move(mount));
+}
+
+bool Pods::runs(std::string_view program) const {
+  return !program.empty() && std::ranges::any_of(commands, [&](const Command& command) {
+    return position_of_program(command, program) < command.size();
+  });
+}
+
+bool Selection::names(const std::string& name) const {
+  return !name.empty() && mentions("/" + job + "/", "/" + name + "/");
+}
+
+Result<Pods> read_pods(const std::vector<Resource>& all, const Properties& variables, const Selection& selection,
+                       const WorkerSigns& signs) {
+  std::vector<Pods> offered = kubernetes_pods(all, variables);
+  for (const Resource& resource : all)
+    if (is_among(resource.kind(), "FlinkDeployment SparkApplication"))
+      offered.push_back(operator_pods(resource));
+    else if (resource.kind().empty())
+      std::ranges::move(compose_pods(resource, variables), std::back_inserter(offered));
+  if (offered.empty()) {
+    Pods none{.environment = variables};
+    for (const Resource& resource : all) std::ranges::move(files_in(resource), std::back_inserter(none.embedded));
+    return none;
+  }
+  std::vector<Pods> left = offered;
+  prefer(left, [&](const Pods& each) { return selection.names(each.name); });
+  prefer(left, [&](const Pods& each) { return selection.job.ends_with("/" + each.container); });
+  prefer(left, [&](const Pods& each) { return each.kind == signs.kind; });
+  prefer(left, [&](const Pods& each) { return each.runs(signs.program); });
+  if (workload_names(left).size() > 1)
+    return all.front().file.error(0, fmt::format("there are several workloads; select one with --job: {}",
+                                                 fmt::join(workload_names(offered), ", ")));
+  prefer(left, [](const Pods& each) { return each.is_default; });
+  std::set<std::string> containers;
+  for (const Pods& each : left) containers.insert(escape::excerpt(each.name + "/" + each.container, 120));
+  if (containers.size() > 1)
+    return all.front().file.error(
+        0, fmt::format("there are several containers; select one with --job: {}", fmt::join(containers, ", ")));
+  if (left.size() > 1)
+    return make_error(ErrorCode::kInvalid,
+                      fmt::format("{}: this workload is also at {}; give one of them, or merge them first, as with "
+                                  "`kubectl kustomize` or `docker compose config`",
+                                  left[1].place, left[0].place));
+  Pods& pods = left.front();
+  if (const Result<void> known = check_workload_versions(all, offered, pods); !known)
+    return tl::unexpected(known.error());
+  if (workload_names(offered).size() > 1)
+    pods.findings.not_simulated(fmt::format("the workloads other than '{}'", escape::excerpt(pods.name)));
+  add_job_manager_files(offered, pods);
+  name_other_resources(all, pods);
+  return std::move(pods);
+}
+
+std::vector<TextFile> embedded_configuration(const Pods& pods, Result<bool> (*recognises)(const TextFile&),
+                                             Findings& findings) {
+  std::vector<TextFile> files;
+  for (const TextFile& file : pods.embedded) {
+    const Result<bool> known = recognises(file);
+    if (known.value_or(false))
+      files.push_back(file);
+    else if (!known && (file.base.ends_with(".yaml") || file.base.ends_with(".yml") || !mentions(file.base, ".")))
+      findings.unresolved("embedded.file", known.error().message);
+    else
+      findings.not_simulated("the file that is embedded at " + file.place(0));
+  }
+  return files;
+}
+
+Properties resolved_in_order(const std::vector<Property>& written, const Pods& pods) {
+  Properties latest;
+  for (const Property& property : written) latest.add(property);
+  for (const Property& option : pods.options) latest.add(option);
+  Properties settings;
+  for (const auto& [name, property] : latest.all()) settings.add(resolved(property, pods.environment, latest));
+  return settings;
+}
+
+}  // namespace wavetank::config

@@ -1,0 +1,64 @@
+// Recognising and splitting manifests.
+#include "io/config/resource.h"
+
+#include <algorithm>
+
+#include "env/text.h"
+
+namespace wavetank::config {
+
+const Node& field_at(const Node& root, std::string_view path) {
+  static const Node kMissing;
+  const Node* node = &root;
+  for (const std::string& key : words_of(path, ".")) {
+    node = node->find(key);
+    if (node == nullptr) return kMissing;
+  }
+  return *node;
+}
+
+void Resource::copy(const Node& node, const std::string& path, const std::string& name, Properties& to) const {
+  if (const Node& value = field_at(node, path); value.kind == Node::Kind::kScalar)
+    to.set(name, resolved({path, value.text, file.place(value.line)}, Properties(), Properties()));
+}
+
+bool is_manifest(const TextFile& file) {
+  if (stripped(file.text).starts_with('{')) return mentions(file.text, "apiVersion") && mentions(file.text, "kind");
+  const auto has_key = [&](const std::string& key) {
+    return std::ranges::any_of(lines_of(file.text), [&](const std::string& line) {
+      return replaced(replaced(line, " ", ""), "\"", "").starts_with(key + ":");
+    });
+  };
+  const bool compose =
+      mentions("\n" + file.text, "\nservices:") && (mentions(file.text, "image:") || mentions(file.text, "build:"));
+  return compose || (has_key("kind") && has_key("metadata"));
+}
+
+Result<std::vector<Resource>> resources_in(const std::vector<TextFile>& manifests) {
+  std::vector<Resource> all;
+  for (const TextFile& file : manifests)
+    for (TextFile& document : split_documents(file, "---")) {
+      Result<Node> root = parse_yaml(document);
+      if (!root) return tl::unexpected(root.error());
+      document.text.clear();
+      for (const Node& item : field_at(*root, "items").items) all.push_back({document, item});
+      all.push_back({document, std::move(*root)});
+    }
+  return all;
+}
+
+/// A chart can name its values freely, so only the file's name and a few customary keys show them.
+Result<void> refuse_helm_values(const TextFile& file) {
+  const auto is_customary = [](const std::string& line) {
+    return is_among(stripped(line.substr(0, line.find(':'))) + ":",
+                    "flinkVersion: flinkConfiguration: sparkConf: replicaCount: nameOverride: fullnameOverride: "
+                    "pullPolicy:");
+  };
+  if (!is_yaml(file) ||
+      (!mentions(lower_case(file.base), "values") && std::ranges::none_of(lines_of(file.text), is_customary)))
+    return {};
+  return file.error(
+      0, "these look like Helm values, whose meaning depends on their chart; import the output of `helm template`");
+}
+
+}  // namespace wavetank::config

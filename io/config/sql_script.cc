@@ -1,0 +1,120 @@
+// Only as much of SQL as it takes to find statements, their first words and their quoted options.
+#include "io/config/sql_script.h"
+
+#include <utility>
+
+#include "env/text.h"
+
+namespace wavetank::config {
+
+std::vector<std::pair<std::string, int>> sql_statements(const TextFile& file) {
+  std::vector<std::pair<std::string, int>> statements{{"", 1}};
+  const std::string_view text = file.text;
+  std::string_view closing;  // of the comment or string in progress
+  for (size_t i = 0; i < text.size(); ++i) {
+    auto& [statement, line] = statements.back();
+    const std::string_view rest = text.substr(i);
+    line += text[i] == '\n' ? 1 : 0;
+    if (closing.empty()) {
+      const bool comment = rest.starts_with("/*") && !rest.starts_with("/*+");
+      closing = rest.starts_with("--") ? "\n" : comment ? "*/" : text[i] == '\'' ? "'" : text[i] == '`' ? "`" : "";
+    } else if (rest.starts_with(closing)) {
+      i += closing.size() - 1;
+      if (std::exchange(closing, "") == "*/") continue;
+    }
+    if (closing.empty() && text[i] == ';')
+      statements.emplace_back("", int{line});
+    else if (closing.empty() || closing == "'" || closing == "`")
+      statement += text[i];
+  }
+  return statements;
+}
+
+std::string table_after(const std::string& statement, std::string_view first, std::string_view second) {
+  const std::vector<std::string> words = words_of(replaced(statement, "`", ""), " \t\n(");
+  for (size_t i = 0; i + 2 < words.size(); ++i) {
+    if (lower_case(words[i]) != first) continue;
+    size_t at = i + 1;
+    while (at + 1 < words.size() && is_among(lower_case(words[at]), second)) ++at;
+    if (at > i + 1) return words[at].substr(words[at].rfind('.') + 1);
+  }
+  return {};
+}
+
+namespace {
+
+/// Each 'KEY' = 'VALUE'.
+void read_table_options(const std::string& statement, const std::string& place, Properties& options) {
+  const std::vector<std::string> parts = words_of(replaced(statement, "''", "' '"), "'");
+  for (size_t i = 0; i + 2 < parts.size(); ++i)
+    if (stripped(parts[i + 1]) == "=")
+      options.add(resolved({parts[i], parts[i + 2], place}, Properties(), Properties()));
+}
+
+/// ALTER TABLE with SET or RESET.
+void alter_table_options(const std::string& statement, const std::string& place, Properties& options) {
+  const size_t list = std::min(statement.find('('), statement.size());
+  if (!lower_case(stripped(statement.substr(0, list))).ends_with("reset"))
+    return read_table_options(statement, place, options);
+  for (const std::string& key : words_of(statement.substr(list), "(',) \t\r\n")) options.erase(key);
+}
+
+/// With `altered`, a table also gets the ALTER statements that come before its last INSERT.
+std::map<std::string, Properties> options_of_tables(const TextFile& script, bool altered) {
+  std::map<std::string, Properties> tables;
+  std::map<std::string, std::vector<std::pair<std::string, int>>> pending;
+  for (const auto& [text, line] : sql_statements(script)) {
+    if (const std::string created = table_after(text, "create", "temporary table if not exists"); !created.empty()) {
+      read_table_options(text, script.place(line), tables[created]);
+    } else if (const std::string written = table_after(text, "insert", "into overwrite"); !written.empty()) {
+      for (const auto& [alter, at] : std::exchange(pending[written], {}))
+        alter_table_options(alter, script.place(at), tables[written]);
+      read_table_options(between(text.substr(0, lower_case(text).find("select")), "/*+", "*/").value_or(""),
+                         script.place(line), tables[written]);
+    } else if (altered) {
+      pending[table_after(text, "alter", "table if exists")].emplace_back(text, line);
+    }
+  }
+  return tables;
+}
+
+}  // namespace
+
+Properties session_options(const TextFile& script) {
+  Properties session;
+  std::vector<Properties> jobs;
+  for (const auto& [text, line] : sql_statements(script)) {
+    const std::string statement = stripped(replaced(replaced(replaced(text, "'", ""), "\n", " "), "\t", " "));
+    const std::string verb = lower_case(statement.substr(0, statement.find(' ')));
+    const size_t equals = statement.find('=');
+    if (verb == "set" && equals != std::string::npos)
+      session.add(resolved(
+          {stripped(statement.substr(3, equals - 3)), stripped(statement.substr(equals + 1)), script.place(line)},
+          Properties(), Properties()));
+    else if (verb == "reset" && statement.size() == verb.size())
+      session = {};
+    else if (verb == "reset")
+      session.erase(stripped(statement.substr(verb.size())));
+    else if (!table_after(statement, "insert", "into overwrite").empty())
+      jobs.push_back(session);
+  }
+  return jobs.empty() ? session : common_properties(jobs, "differs between the jobs of the script", true);
+}
+
+std::vector<std::string> written_tables(const TextFile& script) {
+  std::vector<std::string> tables;
+  for (const auto& [text, line] : sql_statements(script))
+    if (std::string table = table_after(text, "insert", "into overwrite"); !table.empty())
+      tables.push_back(std::move(table));
+  return tables;
+}
+
+std::map<std::string, Properties> table_options(const TextFile& script) {
+  return options_of_tables(script, /*altered=*/false);
+}
+
+std::map<std::string, Properties> altered_table_options(const TextFile& script) {
+  return options_of_tables(script, /*altered=*/true);
+}
+
+}  // namespace wavetank::config

@@ -1,0 +1,30 @@
+// What a script for Flink's SQL client sets, beyond its plan.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "io/config/syntax.h"
+
+namespace wavetank::config {
+
+/// The statements of a script without comments, each with the line on which it ends. Hints stay.
+std::vector<std::pair<std::string, int>> sql_statements(const TextFile& file);
+
+/// The last part of the name that follows the words `first` and `second`; "" if they do not occur.
+std::string table_after(const std::string& statement, std::string_view first, std::string_view second);
+
+/// The options that SET and RESET leave when the job is submitted. One on which several jobs differ is unknown.
+Properties session_options(const TextFile& script);
+
+/// The options of each table that the script creates, and the hints of each that it writes, by its name.
+std::map<std::string, Properties> table_options(const TextFile& script);
+
+/// The same, as ALTER TABLE leaves them for the last INSERT into each.
+std::map<std::string, Properties> altered_table_options(const TextFile& script);
+
+/// The names of the tables after INSERT INTO.
+std::vector<std::string> written_tables(const TextFile& script);
+
+}  // namespace wavetank::config

@@ -1,0 +1,136 @@
+// Java's properties syntax, and the translation of its JAAS and PEM settings.
+#include "io/records/kafka_properties.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <optional>
+
+#include "env/text.h"
+#include "io/records/text/text.h"
+
+namespace wavetank::records {
+namespace {
+
+using Settings = std::map<std::string, std::string>;
+
+std::string without_escapes(std::string_view text) {
+  std::string plain;
+  for (size_t i = 0; i < text.size(); ++i) {
+    const char next = text[i] == '\\' && i + 1 < text.size() ? text[i + 1] : '\0';
+    const bool escape = next != '\0' && std::string_view("n\\:=#! ").find(next) != std::string_view::npos;
+    plain += !escape ? text[i] : next == 'n' ? '\n' : next;
+    i += escape ? 1 : 0;
+  }
+  return plain;
+}
+
+Result<Settings> parse_lines(std::string_view text) {
+  Settings settings;
+  std::string entry;
+  for (uint64_t number = 1; !text.empty(); ++number) {
+    std::string_view line = text.substr(0, text.find('\n'));
+    text.remove_prefix(std::min(text.size(), line.size() + 1));
+    line = strip(line.substr(0, line.find('\r')));
+    if (entry.empty() && (line.empty() || line.front() == '#' || line.front() == '!')) continue;
+    const bool continued = (line.size() - (line.find_last_not_of('\\') + 1)) % 2 == 1 && !text.empty();
+    entry += line.substr(0, line.size() - (continued ? 1 : 0));
+    if (continued) continue;
+    const size_t equals = entry.find_first_of("=:");
+    if (equals == std::string::npos) return invalid(fmt::format("line {} is not NAME=VALUE", number));
+    const std::string_view whole = entry;
+    const std::string name(strip(whole.substr(0, equals)));
+    const std::string_view value = strip(whole.substr(equals + 1));
+    // librdkafka's own files have no escapes, and only Java has these settings.
+    const bool java = name == "sasl.jaas.config" || name.find("store.") != std::string::npos;
+    settings[name] = java ? without_escapes(value) : std::string(value);
+    entry.clear();
+  }
+  return settings;
+}
+
+/// The value of `name="value"` in a JAAS configuration.
+std::optional<std::string> jaas_option(std::string_view jaas, std::string_view name) {
+  for (size_t at = jaas.find(name); at != std::string_view::npos; at = jaas.find(name, at + 1)) {
+    std::string_view rest = strip(jaas.substr(at + name.size()));
+    if (!rest.starts_with('=')) continue;
+    rest = strip(rest.substr(1));
+    if (!rest.starts_with('"') && !rest.starts_with('\'')) return std::string(rest.substr(0, rest.find_first_of(" ;")));
+    std::string value;
+    for (size_t i = 1; i < rest.size() && rest[i] != rest.front(); ++i) {
+      if (rest[i] == '\\' && i + 1 < rest.size()) ++i;
+      value += rest[i];
+    }
+    return value;
+  }
+  return std::nullopt;
+}
+
+Result<void> translate_java(Settings& settings) {
+  if (const auto jaas = settings.extract("sasl.jaas.config")) {
+    const std::optional<std::string> user = jaas_option(jaas.mapped(), "username");
+    const std::optional<std::string> password = jaas_option(jaas.mapped(), "password");
+    if (!user || !password)
+      return invalid("sasl.jaas.config has no username and password",
+                     "for other mechanisms, use librdkafka's sasl.kerberos.* or sasl.oauthbearer.* settings");
+    settings["sasl.username"] = *user;
+    settings["sasl.password"] = *password;
+  }
+  for (const std::string store : {"ssl.truststore", "ssl.keystore"}) {
+    const auto type = settings.extract(store + ".type");
+    const auto location = settings.find(store + ".location");
+    if (location == settings.end()) continue;
+    const bool trust = store == "ssl.truststore";
+    const std::string& path = location->second;
+    if ((type && type.mapped() == "PEM") || path.ends_with(".pem") || path.ends_with(".crt")) {
+      settings[trust ? "ssl.ca.location" : "ssl.certificate.location"] = path;
+      if (!trust) settings["ssl.key.location"] = path;
+      settings.erase(location);
+    } else if (trust || path.ends_with(".jks")) {
+      return invalid(fmt::format("{}.location names a Java key store, which librdkafka cannot read", store),
+                     "export it as PEM (keytool -exportcert -rfc), and set ssl.ca.location, "
+                     "ssl.certificate.location and ssl.key.location");
+    }
+  }
+  constexpr std::pair<const char*, const char*> kRenamed[] = {{"ssl.truststore.certificates", "ssl.ca.pem"},
+                                                              {"ssl.keystore.certificate.chain", "ssl.certificate.pem"},
+                                                              {"ssl.keystore.key", "ssl.key.pem"}};
+  for (const auto& [java, name] : kRenamed)
+    if (const auto setting = settings.extract(java)) settings[name] = setting.mapped();
+  const auto identification = settings.find("ssl.endpoint.identification.algorithm");
+  if (identification != settings.end() && identification->second.empty()) identification->second = "none";
+  return {};
+}
+
+bool is_for_connecting(std::string_view name) {
+  constexpr std::string_view kPrefixes[] = {"security.", "ssl.",    "sasl.",        "enable.ssl.", "enable.sasl.",
+                                            "socket.",   "broker.", "api.version.", "client.id",   "client.rack"};
+  return std::ranges::any_of(kPrefixes, [&](std::string_view prefix) { return name.starts_with(prefix); });
+}
+
+bool is_secret(std::string_view name) {
+  return mentions_any(name, {"password", "secret", "username", "key.pem", "config", "token"});
+}
+
+}  // namespace
+
+std::string KafkaProperties::scrubbed(std::string text) const {
+  for (const std::string& secret : secrets) text = replaced(std::move(text), secret, "***");
+  return text;
+}
+
+Result<KafkaProperties> parse_kafka_properties(std::string_view text) {
+  Result<Settings> settings = parse_lines(text);
+  if (!settings) return tl::unexpected(settings.error());
+  if (const Result<void> translated = translate_java(*settings); !translated) return tl::unexpected(translated.error());
+  KafkaProperties properties;
+  for (const auto& [name, value] : *settings) {
+    if (is_secret(name) && !value.empty()) properties.secrets.push_back(value);
+    if (is_for_connecting(name)) properties.settings[name] = value;
+  }
+  // A user name may be a part of the password.
+  std::ranges::sort(properties.secrets, std::greater(), &std::string::size);
+  return properties;
+}
+
+}  // namespace wavetank::records

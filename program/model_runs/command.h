@@ -1,0 +1,11 @@
+// `wavetank run --real` and `wavetank sweep --real` on the scenarios of models.
+#pragma once
+
+#include "program/tester/commands.h"
+
+namespace wavetank::cli {
+
+/// A ModelCommand.
+int run_models_on_real_processes(const Request& request, const Plan& plan, RealRuns& runs);
+
+}  // namespace wavetank::cli

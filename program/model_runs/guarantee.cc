@@ -1,0 +1,94 @@
+// From the verdicts on the sinks to one finding.
+#include "program/model_runs/guarantee.h"
+
+#include <algorithm>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "engine/kafka/config.h"
+#include "program/model_runs/review.h"
+#include "program/model_runs/verification.h"
+#include "systems/pipeline/guarantee.h"
+#include "systems/pipeline/invariants/invariants.h"
+#include "systems/pipeline/machines.h"
+#include "systems/pipeline/spec.h"
+#include "verify/result/verdict.h"
+
+namespace wavetank::real {
+namespace {
+
+std::string scenario_key_of(const verify::OptionUse& use) {
+  using verify::OptionId;
+  constexpr std::pair<OptionId, std::string_view> kKeys[] = {
+      {OptionId::kColumn, "real.verify.columns"}, {OptionId::kCompare, "real.verify.compare"},
+      {OptionId::kGrace, "real.verify.grace"},    {OptionId::kGuarantee, "expect.guarantee"},
+      {OptionId::kIgnore, "real.verify.ignore"},  {OptionId::kKey, "real.verify.key"},
+      {OptionId::kOutputId, "real.verify.id"},    {OptionId::kQuery, "real.verify.query"},
+      {OptionId::kSql, "real.verify.sql"}};
+  if (use == verify::OptionUse{OptionId::kExpect, "late=0"}) return "expect.late: 0";
+  for (const auto& [option, key] : kKeys)
+    if (option == use.option) return std::string(key) + (use.value.empty() ? "" : ": " + use.value);
+  return "";
+}
+
+void add_sink_finding(Finding& sum, const Finding& part, const std::string& label) {
+  sum.summary += (sum.summary.empty() ? "" : "; ") + label + part.summary;
+  if (part.verdict != Verdict::kViolated) return;
+  sum.violations += part.violations;
+  sum.lost += part.lost;
+  sum.doubled += part.doubled;
+  sum.witnesses.insert(sum.witnesses.end(), part.witnesses.begin(), part.witnesses.end());
+  if (sum.advice.empty()) sum.advice = part.advice;
+}
+
+/// Adds the verdict on each sink to `finding`, and its caveats to `caveats`.
+void judge_sinks(const verify::Verification& verification, bool keyed_by_id, Finding& finding,
+                 std::vector<std::string>& caveats) {
+  if (const verify::SourceSummary* empty = verify::empty_input(verification))
+    return finding.waivers.push_back(verify::empty_source_doubt("input", *empty).text);
+  if (verification.outputs.empty()) finding.waivers.emplace_back("the output could not be read");
+  const verify::Wording& wording = scenario_wording();
+  for (const verify::OutputResult& sink : verification.outputs) {
+    verify::OutputVerdict verdict = verify::judge_output(verification, sink);
+    if (verdict.guarantee)
+      add_sink_finding(finding, verify::worded_finding(verification, sink, verdict, wording),
+                       verification.outputs.size() > 1 ? sink.source.name + ": " : "");
+    for (std::string& doubt : wording.sentences(verdict.doubts)) finding.waivers.push_back(std::move(doubt));
+    if (keyed_by_id)
+      std::erase_if(verdict.caveats, [](const verify::Remark& each) { return each.id == verify::kComparedByValue; });
+    for (std::string& caveat : wording.sentences(verdict.caveats))
+      if (std::ranges::count(caveats, caveat) == 0) caveats.push_back(std::move(caveat));
+  }
+}
+
+}  // namespace
+
+void judge_guarantee(const scenarios::Scenario& scenario, const verify::Verification& verification, bool caught_up,
+                     scenarios::RunResult& run) {
+  if (pipeline::expected_output(scenario).guarantee == "none") return;
+  Finding finding{pipeline::guarantee_invariant(scenario),
+                  std::string(pipeline::guarantee_description(pipeline::judged_guarantee(scenario)).sentence)};
+  uint64_t extra_copies = 0;
+  for (const verify::OutputResult& output : verification.outputs) extra_copies += output.counts.extra_copies;
+  judge_sinks(verification, pipeline::pipeline_of(scenario).real.verify.key == std::vector{input_id_field(scenario)},
+              finding, run.caveats);
+  if (pipeline::kafka_of(scenario).acks != "all" && may_disturb_kafka(scenario))
+    finding.waivers.emplace_back("without `kafka.acks: all`, repeated input can hide input that the brokers lost");
+  if (!caught_up) {
+    finding.violations -= std::exchange(finding.lost, 0);
+    finding.waivers.emplace_back("the application did not catch up, so missing output may yet come");
+  }
+  finding.doubled = std::max(finding.doubled, extra_copies);
+  finding.verdict = finding.violations > 0    ? Verdict::kViolated
+                    : finding.waivers.empty() ? Verdict::kHolds
+                                              : Verdict::kWaived;
+  run.findings.push_back(std::move(finding));
+}
+
+const verify::Wording& scenario_wording() {
+  static constexpr verify::Wording kWording{"set", scenario_key_of, ""};
+  return kWording;
+}
+
+}  // namespace wavetank::real

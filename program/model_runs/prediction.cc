@@ -1,0 +1,137 @@
+// The cost of a record is measured as the time to work off a backlog, which includes waiting as well as CPU time.
+#include "program/model_runs/prediction.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "program/model_runs/experiment.h"
+#include "real/judge/judge.h"
+#include "real/measurement.h"
+#include "scenarios/run/run.h"
+#include "scenarios/suite/suite.h"
+#include "scenarios/text/reader.h"
+#include "systems/pipeline/spec.h"
+#include "systems/traits.h"
+#include "wavetank/system.h"
+
+namespace wavetank::real {
+namespace {
+
+std::string conclusion_name(const scenarios::ScenarioResult& result) {
+  using enum scenarios::ScenarioResult::Conclusion;
+  return result.conclusion == kPassed ? "passed" : result.conclusion == kFailed ? "failed" : "inconclusive";
+}
+
+/// Applies KEY=VALUE in the section of the scenario's system. False if that lacks the key, or already has the value.
+bool change(scenarios::Scenario& scenario, std::string_view own_setting) {
+  const std::string setting = fmt::format("{}.{}", systems::traits_of(scenario).stream.section, own_setting);
+  const std::string before = scenarios::write_scenario(scenario);
+  scenarios::ReadResult read =
+      scenarios::read_scenario_text({&scenario.system.kind(), 1}, scenario.path, before, std::vector{setting});
+  if (!read.scenario || scenarios::write_scenario(*read.scenario) == before) return false;
+  scenario = std::move(*read.scenario);
+  return true;
+}
+
+/// Only the measured side.
+std::vector<scenarios::PredictedFigure> figures_of(const scenarios::RunResult& run) {
+  const auto [gap, latency, fault_gaps] = run.consumer.value_or(faults::ConsumerView{});
+  Duration recovery;
+  for (const faults::Episode& episode : run.episodes) recovery = std::max(recovery, episode.total());
+  std::vector<scenarios::PredictedFigure> figures{
+      {"recovery time", recovery, {}, std::ranges::any_of(run.episodes, &faults::Episode::censored)},
+      {"output gap", gap.length, {}, gap.censored},
+      {"latency p50", latency.p50, {}, latency.p50_censored},
+      {"latency p99", latency.p99, {}, latency.p99_censored}};
+  if (latency.results == 0)
+    for (scenarios::PredictedFigure& figure : figures) figure.measured.reset();
+  return figures;
+}
+
+/// The time from the first result of a burst until its last was written, as a share of the time that its records would
+/// have taken to arrive.
+std::optional<double> busy_percent(const Experiment& experiment, const Record& burst) {
+  scenarios::RunResult ignored;
+  const Result<OutputJudgement> output = experiment.judge_output(burst, true, ignored);
+  if (!output || burst.ending.caught_up == Time::never()) return std::nullopt;
+  const Time began = Time{} + (burst.ending.input_ended - Time{}) / 2;
+  Interval written{Time::never(), Time{}};
+  Duration input;
+  for (const auto& [sink, results] : output->times)
+    for (const ResultTimes& each : results) {
+      if (each.due <= began) continue;
+      written = {std::min(written.began, each.written), std::max(written.ended, each.written)};
+      input = std::max(input, each.due - began);
+    }
+  return input == 0_s ? std::nullopt : std::optional(100.0 * (written.ended - written.began).ns / input.ns);
+}
+
+}  // namespace
+
+std::optional<scenarios::Prediction> predict(scenarios::Scenario scenario, const scenarios::RunResult& measured,
+                                             const RealOptions& options) {
+  if (std::string& start = pipeline::pipeline_of(scenario).start; start == "auto") start = "warm";
+  const bool other_library =
+      measured.real && uses_librdkafka(measured.real->clients) && change(scenario, "client=librdkafka");
+  scenarios::SuiteObserver silent;
+  const auto simulate = [](const scenarios::Scenario& each, uint64_t seed) { return scenarios::run(each, seed, {}); };
+  const scenarios::SuiteResult suite =
+      scenarios::run_suite({scenario}, {.seeds = {measured.seed}, .stop = options.stop}, simulate, silent);
+  if (suite.runs.empty()) return std::nullopt;
+  const scenarios::RunResult& simulated = suite.runs.front();
+  scenarios::Prediction prediction{conclusion_name(judge_real(scenario, {&measured}, true)),
+                                   conclusion_name(suite.scenarios.front()), suite.scenarios.front().reasons,
+                                   figures_of(measured)};
+  if (scenarios::has_no_result(simulated.outcome)) {
+    prediction.predicted_verdict = "inconclusive";
+    prediction.reasons = {simulated.trouble.substr(0, simulated.trouble.find('\n'))};
+  }
+  if (other_library) prediction.reasons.emplace_back("the clients are librdkafka's, as the real run's requests show");
+  for (const Finding& finding : simulated.findings)
+    if (finding.verdict == Verdict::kViolated || finding.lost + finding.doubled > 0)
+      prediction.reasons.push_back(finding.invariant + ": " + finding.summary);
+  const std::vector<scenarios::PredictedFigure> predicted = figures_of(simulated);
+  for (size_t i = 0; i < predicted.size(); ++i) {
+    prediction.figures[i].predicted = predicted[i].measured;
+    prediction.figures[i].predicted_censored = predicted[i].measured_censored;
+  }
+  return prediction;
+}
+
+Result<std::vector<std::string>> calibrate(scenarios::Scenario scenario, const Record& measured, RealOptions options) {
+  scenario.name += "-burst";
+  scenario.faults = {};
+  options.burst = true;
+  const std::unique_ptr<Experiment> experiment = job_experiment(scenario);
+  const RealOutcome burst = run_real(*experiment, measured.header.seed, options);
+  if (!burst.record || scenarios::has_no_result(burst.result.outcome))
+    return make_error(ErrorCode::kInvalid, "cannot calibrate: " + burst.result.trouble);
+  const std::optional<double> measured_busy = busy_percent(*experiment, *burst.record);
+  if (!measured_busy)
+    return make_error(ErrorCode::kInvalid,
+                      "cannot calibrate: the application did not work off a burst, or its output has no id or time");
+  const double busy = *measured_busy;
+  const std::optional<Duration> startup = worker_startup(measured);
+  if (busy >= 100)
+    return make_error(
+        ErrorCode::kInvalid,
+        fmt::format("cannot calibrate: the input needs {:.0f} % of the application's capacity; lower workload.rate",
+                    busy));
+  std::vector<std::string> settings{fmt::format("job.busy={:.2f}%", std::max(busy, 0.01))};
+  if (const std::string_view key = systems::traits_of(scenario).stream.startup_key; !key.empty() && startup)
+    settings.push_back(fmt::format("{}={}ms", key, startup->ns / 1'000'000));
+  return settings;
+}
+
+Result<scenarios::Scenario> calibrated(scenarios::Scenario scenario, const std::vector<std::string>& settings) {
+  for (engine::VertexSpec& vertex : pipeline::job_of(scenario).vertices)
+    std::erase_if(vertex.settings, [](const Setting& setting) { return setting.key == "cost"; });
+  change(scenario, "blocking_call=0s");
+  scenarios::ReadResult read =
+      scenarios::read_scenario_text({&scenario.system.kind(), 1}, "", scenarios::write_scenario(scenario), settings);
+  if (!read.scenario) return make_error(ErrorCode::kInvalid, "cannot calibrate: " + read.problems.front().message);
+  return std::move(*read.scenario);
+}
+
+}  // namespace wavetank::real

@@ -1,0 +1,60 @@
+// A job's input is generated, unless a workload reads an event file.
+#include "program/model_runs/experiment.h"
+#include "program/model_runs/sweep.h"
+#include "systems/pipeline/machines.h"
+#include "systems/pipeline/spec.h"
+
+namespace wavetank::real {
+namespace {
+
+constexpr Duration kLongestFaultFreeInput = 12_s;
+
+std::vector<pipeline::WorkloadSpec*> workloads_to_vary(scenarios::Scenario& scenario) {
+  pipeline::PipelineSpec& spec = pipeline::pipeline_of(scenario);
+  std::vector<pipeline::WorkloadSpec*> all{&spec.workload};
+  for (pipeline::SourceWorkload& source : spec.source_workloads) all.push_back(&source.workload);
+  return all;
+}
+
+class JobVariations final : public Variations {
+ public:
+  void remove_limits(scenarios::Scenario& scenario) const override {
+    scenario = sweep_base(scenario);
+    for (pipeline::WorkloadSpec* workload : workloads_to_vary(scenario))
+      workload->duration = std::min(workload->duration, kLongestFaultFreeInput);
+  }
+
+  void set_shape(scenarios::Scenario& scenario, uint32_t workers, uint32_t brokers) const override {
+    pipeline::pipeline_of(scenario).real.predict = false;
+    pipeline::MachinesSpec& machines = pipeline::machines_of(scenario);
+    machines.workers.count = workers;
+    if (std::exchange(machines.brokers, brokers) == brokers) return;
+    machines.replicas = std::min(brokers, 3U);
+    machines.min_in_sync = machines.replicas / 2 + 1;
+    machines.replication = "kafka";
+    machines.controllers = 1;
+  }
+
+  Input input(const scenarios::Scenario& scenario) const override {
+    const pipeline::PipelineSpec& spec = pipeline::pipeline_of(scenario);
+    const auto is_generated = [](const auto& owner) { return owner.workload.file.empty(); };
+    return is_generated(spec) && std::ranges::all_of(spec.source_workloads, is_generated) ? Input::kGenerated
+                                                                                          : Input::kFixed;
+  }
+
+  void set_input(scenarios::Scenario& scenario, Duration duration, double factor) const override {
+    for (pipeline::WorkloadSpec* workload : workloads_to_vary(scenario)) {
+      workload->rate = rounded_rate(static_cast<double>(workload->rate.per_hour) * factor);
+      workload->duration = duration;
+    }
+  }
+};
+
+}  // namespace
+
+const Variations& job_variations() {
+  static const JobVariations kVariations;
+  return kVariations;
+}
+
+}  // namespace wavetank::real

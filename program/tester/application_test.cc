@@ -1,0 +1,261 @@
+// Connects the fault-free runs, the kept reference and the search to the command line.
+#include "program/tester/application_test.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <numeric>
+
+#include "cli/build.h"
+#include "cli/commands.h"
+#include "cli/output.h"
+#include "env/escape.h"
+#include "program/tester/import_measurements.h"
+#include "program/tester/real_search.h"
+#include "real/application/duplicated_input.h"
+#include "real/application/known_failures.h"
+#include "real/reference/runtime.h"
+#include "real/run/problems.h"
+#include "real/run/real_keys.h"
+#include "real/run/virtual_time.h"
+#include "scenarios/suite/retrial.h"
+#include "scenarios/suite/verdict.h"
+#include "scenarios/text/name.h"
+
+namespace wavetank::cli {
+namespace {
+
+constexpr std::string_view kReferenceNote =
+    "The reference is the application's own output without faults. It finds what faults change, not what is always "
+    "wrong.\n";
+
+class ApplicationTest {
+ public:
+  /// `number` counts the scenarios of the command from 1.
+  ApplicationTest(const Request& request, scenarios::Scenario scenario, size_t number, RealRuns& runs)
+      : request_(request), scenario_(std::move(scenario)), runs_(runs) {
+    if (request.command == Command::kExplore) scenario_.faults = {};
+    keeper_ = std::make_unique<real::ReferenceKeeper>(
+        reference_home(number), fmt::format("{}/{}", build_identity(), runs.options().kafka.version), print_progress);
+  }
+  ApplicationTest(const ApplicationTest&) = delete;
+  ApplicationTest& operator=(const ApplicationTest&) = delete;
+  ~ApplicationTest() { runs_.on_reproducer(nullptr); }
+
+  /// Fails if a record or the reference cannot be read, or `keep` fails.
+  Result<scenarios::SuiteResult> run(const KeepScenario& keep, std::string& remark, std::string& next_step) {
+    if (const Result<void> usable = check_search_options(); !usable) return tl::unexpected(usable.error());
+    if (const Result<void> prepared = prepare(); !prepared) return tl::unexpected(prepared.error());
+    if (request_.command != Command::kReplay) withdraw_measured_verdict(scenario_);
+    Result<real::FaultFreeOutcome> made = real::run_without_faults(scenario_, fault_free_settings(), *keeper_);
+    if (!made) return tl::unexpected(made.error());
+    fault_free_ = std::move(*made);
+    remark += fault_free_.remark;
+    if (!fault_free_.learning) return fault_free_.suite;
+    runs_.use_learning(*fault_free_.learning);
+    std::ranges::for_each(real::findings_of(fault_free_), print_progress);
+    if (keep) {
+      Result<scenarios::Scenario> kept = keep(real::with_learning(fault_free_.scenario, runs_.learning()));
+      if (!kept) return tl::unexpected(kept.error());
+      fault_free_.scenario = std::move(*kept);
+    }
+    scenario_ = fault_free_.scenario;
+    for (scenarios::RunResult& run : fault_free_.suite.runs) run.command = origin();
+    Result<scenarios::SuiteResult> suite =
+        fault_free_.remark.empty() ? inject_faults(fault_free_.suite, remark) : fault_free_.suite;
+    if (suite && fault_free_.remark.empty() && request_.command != Command::kReplay)
+      next_step += leave_measurements(scenario_, fault_free_.records.steady.front(), *suite);
+    return suite;
+  }
+
+ private:
+  /// Null for the scenario of a job.
+  real::ApplicationSpec* spec() { return real::application_of(scenario_); }
+  bool sends_duplicates() const { return real::has_duplicated_input(scenario_); }
+  /// The reproducer of a failure that duplicates alone cause has no faults either.
+  bool searches() const {
+    return scenario_.faults.faults.empty() && (!sends_duplicates() || scenario_.reproduces.mode.empty());
+  }
+
+  real::ReferenceHome reference_home(size_t number) const {
+    if (!request_.real.reference.empty()) return {request_.real.reference, /*named=*/true, /*writable=*/true};
+    if (!searches()) return {real::reference_beside(scenario_.path)};
+    if (request_.real.resume.empty()) return {};
+    return {.path = fmt::format("{}{}{}", request_.real.resume, number > 1 ? fmt::format(".{}", number) : "",
+                                real::kReferenceEnding),
+            .writable = true};
+  }
+
+  std::string origin() const {
+    const bool by_default = defaults_to_virtual_time(scenario_);
+    return fmt::format("wavetank {} {}{}", request_.command == Command::kExplore ? "explore --real" : "test",
+                       escape::shell(scenario_.path),
+                       request_.real.wall_time                      ? " --wall-time"
+                       : request_.real.deterministic && !by_default ? " --deterministic"
+                                                                    : "");
+  }
+
+  /// A fault that is added to the scenario of a CI job must not silently replace its search.
+  Result<void> check_search_options() const {
+    if (searches() || !scenario_.reproduces.mode.empty()) return {};
+    if (request_.real.quick)
+      return make_error(
+          ErrorCode::kInvalid,
+          fmt::format("--quick searches for faults, but {} has its own; remove `faults` or --quick", scenario_.path));
+    if (request_.shard.count > 1)
+      print_progress(fmt::format(
+          "warning: {} has its own faults, so --shard divides its seeds and nothing is searched.", scenario_.path));
+    return {};
+  }
+
+  Result<void> prepare() {
+    real::RealOptions options = runs_.options();
+    options.progress = print_progress;
+    if (spec() != nullptr)
+      if (Result<void> prepared = real::runtime_of(scenario_).prepare(*spec(), options); !prepared) return prepared;
+    runs_.begin_test();
+    runs_.keep_brokers(searches());
+    // The scenario's own faults may measure a restart, and a run in virtual time must depend on nothing but its seed.
+    if (searches() && !options.deterministic && !real::runtime_of(scenario_).defaults_to_virtual_time())
+      archives_.emplace(runs_.experiment(scenario_)->setup().roles);
+    return {};
+  }
+
+  real::FaultFreeSettings fault_free_settings() {
+    const auto run = [this](const real::FaultFreeBatch& wanted) {
+      RealBatch batch{.scenarios = {wanted.scenario},
+                      .origin = origin(),
+                      .preparatory = true,
+                      .inputs = wanted.inputs,
+                      .checked = searches(),
+                      .longest_work = wanted.longest_work,
+                      .archives = archives_ ? &*archives_ : nullptr};
+      for (const auto& [seed, variant] : batch.inputs) batch.seeds.push_back(seed);
+      return runs_.run(batch);
+    };
+    return {.run = run,
+            .record_of = [this](const scenarios::RunResult& result) { return runs_.record_of(result); },
+            .asked_of = asked_of_real,
+            .report_progress = print_progress,
+            .searches = searches(),
+            .quick = request_.real.quick,
+            .virtual_time = runs_.options().deterministic};
+  }
+
+  /// `suite` has the runs without faults.
+  Result<scenarios::SuiteResult> inject_faults(scenarios::SuiteResult suite, std::string& remark) {
+    if (spec() != nullptr)
+      runs_.on_reproducer([this](const std::string& path, const scenarios::Scenario& reproducer) {
+        keeper_->save_beside(path, reproducer, fault_free_.records);
+      });
+    // A reproducer measures the commit interval again, and its digest must not depend on that.
+    if (spec() != nullptr && runs_.options().deterministic && scenario_.reproduces.mode.empty())
+      spec()->settle = std::max(spec()->settle, 1_s * (runs_.learning().run.commit_interval * 4 / 3_s + 1));
+    if (sends_duplicates()) {
+      if (const Result<void> comparable = real::check_offsets_in_results(*spec(), fault_free_.records.steady.front());
+          !comparable)
+        return tl::unexpected(comparable.error());
+      if (searches() && !passes_with_duplicates(suite)) return suite;
+    }
+    if (searches()) return search(std::move(suite));
+    scenarios::SuiteResult faulty =
+        runs_.run({.scenarios = {scenario_}, .seeds = request_.seeds, .max_fail = request_.max_fail});
+    remark += real::unused_known_failures(scenario_, faulty.runs);
+    // Each shard has made its own runs without faults, and merging would take them for one run with two results.
+    return request_.shard.index > 1 && scenarios::exit_code(suite) == kHeld
+               ? faulty
+               : scenarios::joined(std::move(suite), std::move(faulty));
+  }
+
+  /// Adds the run in which duplicates are the only fault. The search that follows sends each record once.
+  bool passes_with_duplicates(scenarios::SuiteResult& suite) {
+    if (request_.shard.index > 1) return true;
+    scenarios::Scenario own = scenario_;
+    own.name = scenarios::as_scenario_name(own.name + " with duplicates");
+    suite = scenarios::joined(
+        std::move(suite),
+        runs_.run({.scenarios = {own}, .seeds = {request_.seeds.empty() ? 1 : request_.seeds.front()}}));
+    return scenarios::exit_code(suite) == kHeld;
+  }
+
+  Result<scenarios::SuiteResult> search(scenarios::SuiteResult suite) {
+    if (archives_) {
+      if (const std::vector<std::string> programs = archives_->create(); !programs.empty())
+        print_progress(
+            fmt::format("In the search, the JVMs of {} start from a class archive.", fmt::join(programs, " and ")));
+      runs_.share_classes(*archives_);
+    }
+    return run_search(request_, real::subject_of(fault_free_, runs_.experiment(scenario_)->setup()), origin(), runs_,
+                      std::move(suite));
+  }
+
+  const Request& request_;
+  scenarios::Scenario scenario_;
+  RealRuns& runs_;
+  std::unique_ptr<real::ReferenceKeeper> keeper_;
+  std::optional<real::ClassArchives> archives_;
+  real::FaultFreeOutcome fault_free_{scenario_};
+};
+
+/// The recorded seed comes first. After a change of the program, that seed is another run, and its pass proves little.
+Request with_mode_of(const scenarios::Scenario& scenario, Request request) {
+  const size_t seeds = real::runtime_of(scenario).reproducer_seeds();
+  if (request.real.wall_time || !defaults_to_virtual_time(scenario)) return request;
+  if (const Result<void> possible = request.real.isolated
+                                        ? real::check_virtual_time()
+                                        : make_error(ErrorCode::kInvalid, "virtual time needs isolation");
+      !possible) {
+    print_progress(fmt::format("warning: {} runs in wall time, where no run repeats exactly: {}", scenario.path,
+                               possible.error().message));
+    return request;
+  }
+  request.real.deterministic = true;
+  if (request.seeds_given || scenario.reproduces.mode.empty()) return request;
+  request.seeds.resize(request.command == Command::kReplay ? 1 : seeds);
+  std::iota(request.seeds.begin(), request.seeds.end(), scenario.reproduces.seed);
+  request.max_fail = std::max<uint64_t>(request.max_fail, 1);
+  return request;
+}
+
+}  // namespace
+
+bool defaults_to_virtual_time(const scenarios::Scenario& scenario) {
+  const std::string key = real::time_key_of(scenario);
+  if (!scenario.reproduces.mode.empty() || key == "virtual") return true;
+  return key != "wall" && real::runtime_of(scenario).defaults_to_virtual_time();
+}
+
+int test_scenarios(const Request& request, const std::vector<scenarios::Scenario>& scenarios, RealRuns& runs,
+                   const KeepScenario& keep) {
+  if (!request.real.reference.empty() && (scenarios.size() != 1 || real::application_of(scenarios.front()) == nullptr))
+    return real_failure({ErrorCode::kInvalid, "--reference takes one scenario, with `system: application`"});
+  std::optional<scenarios::SuiteResult> whole;
+  size_t number = 0;
+  std::string remark;
+  std::string next_step;
+  bool by_reference = false;
+  for (const scenarios::Scenario& scenario : scenarios) {
+    const bool application = real::application_of(scenario) != nullptr;
+    by_reference |= application;
+    const Request own = with_mode_of(scenario, request);
+    if (!own.real.deterministic && request.command != Command::kExplore &&
+        complain({.problems = real::wall_time_problems(scenario)}))
+      return kUsageError;
+    runs.use_virtual_time(own.real.deterministic);
+    runs.use_learning({});
+    Result<scenarios::SuiteResult> part =
+        application || request.real.testing
+            ? ApplicationTest(own, scenario, ++number, runs).run(keep, remark, next_step)
+            : runs.run({.scenarios = {scenario}, .seeds = own.seeds, .max_fail = own.max_fail});
+    if (!part) return real_failure(part.error());
+    whole = whole ? scenarios::joined(std::move(*whole), std::move(*part)) : std::move(*part);
+    if (const int code = scenarios::exit_code(*whole); code == kInterrupted || code == kUsageError) break;
+  }
+  const int code = runs.report(std::move(whole).value_or(scenarios::SuiteResult()),
+                               remark + std::string(by_reference ? kReferenceNote : ""));
+  if (code == kHeld && !next_step.empty()) say(next_step);
+  return code;
+}
+
+}  // namespace wavetank::cli

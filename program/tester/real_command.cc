@@ -1,0 +1,190 @@
+// The options of real runs, the way from a request to its runs, and judging a record again for `wavetank report`.
+#include <fmt/format.h>
+
+#include <CLI/CLI.hpp>
+#include <algorithm>
+#include <filesystem>
+
+#include "cli/build.h"
+#include "cli/commands.h"
+#include "cli/files.h"
+#include "cli/plan.h"
+#include "cli/run_one.h"
+#include "env/calendar.h"
+#include "env/check.h"
+#include "env/escape.h"
+#include "env/text.h"
+#include "program/tester/application_test.h"
+#include "program/tester/commands.h"
+#include "program/tester/real_runs.h"
+#include "real/application/known_failures.h"
+#include "real/application/without_kafka.h"
+#include "real/judge/judge.h"
+#include "real/record/file.h"
+#include "real/run/model_jobs.h"
+#include "real/run/problems.h"
+#include "real/run/real_keys.h"
+#include "scenarios/suite/retrial.h"
+#include "scenarios/suite/verdict.h"
+#include "scenarios/text/reader.h"
+
+namespace wavetank::cli {
+namespace {
+
+Result<scenarios::SuiteResult> judge_stored(const std::string& path, const real::Record& record, bool patterns) {
+  const std::string& text = record.header.scenario;
+  scenarios::ReadResult read = scenarios::read_scenario_text(systems_for(path, text), path, text);
+  if (!read.scenario ||
+      (real::application_of(*read.scenario) == nullptr && !real::model_jobs().can_run(*read.scenario)))
+    return make_error(ErrorCode::kCorrupt,
+                      fmt::format("{}: the record's scenario is not one of a real run{}", path,
+                                  read.problems.empty() ? "" : ": " + read.problems.front().message));
+  read.scenario->path = record.header.path;
+  const real::ApplicationRun stored;
+  scenarios::SuiteResult suite{this_build(), to_iso8601(record.header.began_unix_ms / 1000 * 1'000'000'000)};
+  scenarios::RunResult& run = suite.runs.emplace_back(real::judge(*experiment_of(*read.scenario, stored), record));
+  real::accept_known_failures(*read.scenario, run);
+  // Known failures are accepted by their patterns, so only the explanation is replaced.
+  if (!patterns && run.real) {
+    const scenarios::RealRun bare =
+        real::judge(*experiment_of(*read.scenario, stored), record, patterns).real.value_or(scenarios::RealRun());
+    run.real->cause = bare.cause;
+    run.real->causes = bare.causes;
+  }
+  if (!read.scenario->faults.faults.empty())
+    for (std::string& line : lines_of(real::unused_known_failures(*read.scenario, suite.runs)))
+      run.caveats.push_back(std::move(line));
+  run.command = "wavetank report " + escape::shell(path);
+  if (run.real) run.real->record = path;
+  suite.scenarios.push_back(scenarios::judge(asked_of_real(*read.scenario), {&run}, true));
+  // The faults of a search are in no scenario.
+  if (suite.scenarios.back().subject.faults.empty() && !run.ledger.empty())
+    suite.scenarios.back().subject.faults = {"the faults of a search"};
+  suite.planned = 1;
+  return suite;
+}
+
+}  // namespace
+
+void add_real_options(CLI::App& command, Request& request, std::vector<CLI::Option*>& options) {
+  RealRequest& real_request = request.real;
+  const auto add = [&](const char* name, const char* type, std::string& value, const char* help) {
+    options.push_back(command.add_option(name, value, help)->type_name(type));
+  };
+  add("--kafka-home", "DIR", real_request.kafka_home,
+      "Kafka's folder (default: $KAFKA_HOME, or the one of --install-kafka)");
+  add("--keep", "DIR", real_request.keep, "Keep each run's logs, data and record in a new folder below this one");
+  options.insert(options.end(),
+                 {command.add_flag_callback(
+                      "--no-isolation", [&real_request] { real_request.isolated = false; },
+                      "Run on this machine's own network, without namespaces and without network faults"),
+                  command.add_flag("--deterministic", real_request.deterministic,
+                                   "Run in virtual time, so that the same seed gives the same run"),
+                  command.add_flag("--wall-time", real_request.wall_time,
+                                   "Run in wall time, although a Flink job or a reproducer defaults to virtual time")});
+  if (command.get_name() == "sweep" || command.get_name() == "test")
+    add("--budget", "TIME", real_request.budget,
+        command.get_name() == "sweep"
+            ? "Stop trying faults after this time (default: 30min)"
+            : "Stop trying faults this long after the first (default: 2h for the standard set, 10min for more)");
+  if (command.get_name() == "explore" || command.get_name() == "test") {
+    options.push_back(command.add_flag("--quick", real_request.quick,
+                                       "Try only about 25 faults, which touch every kind of node, step and fault"));
+    add("--resume", "FILE", real_request.resume,
+        "Keep the search's progress in this file, and skip the faults that passed before");
+    add("--reference", "FILE", real_request.reference,
+        "Keep the fault-free runs in this file, so that a later test or another shard needs only one");
+    add("--longest-error", "TIME", real_request.longest_error,
+        "Let an error or a delay last up to this long (default: 60s)");
+    add("--longest-outage", "TIME", real_request.longest_outage,
+        "The longest outage to survive, which a search in virtual time tries (default: 20min; 0s: none)");
+    add("--outage-budget", "TIME", real_request.outage_budget,
+        "Time for the long outages, in addition to --budget (default: 15min)");
+  }
+  for (CLI::Option* option : options) option->group("Real processes");
+}
+
+void describe_real(CLI::App& command, Request& request) {
+  const std::string& name = command.get_name();
+  CLI::Option* const wanted = command.add_flag(
+      "--real", request.real.wanted,
+      name == "sweep"
+          ? "Run the scenario's commands on a real Kafka, with a fault before and after each kind of protocol step, "
+            "until a run fails. One run at a time, unless -j says otherwise"
+      : name == "explore"
+          ? "Search the scenario's real application as `wavetank test` does, by default for 1h and until one failure"
+          : "Run the commands of the scenario's section `real` on a real Kafka, and compare with the simulation. One "
+            "run at a time, unless -j says otherwise");
+  wanted->group("Real processes");
+  std::vector<CLI::Option*> options;
+  if (name == "run")
+    options.push_back(add_scenario_output(command, "--calibrate", request.real.calibrate,
+                                          "Write a copy of the scenario with the measured start-up time and cost"));
+  add_real_options(command, request, options);
+  // CLI11's own excludes() and needs() would repeat themselves in the help of each option.
+  command.parse_complete_callback([&command, wanted, options] {
+    for (const CLI::Option* option : options)
+      if (option->count() > 0 && wanted->count() == 0) throw CLI::ValidationError(option->get_name() + " needs --real");
+    for (const char* name : {"--anchored", "--digest-payloads", "--probe", "--trace", "--rows", "--no-fork",
+                             "--from-start", "--usual-failures", "--remedies", "--system", "--vary-settings",
+                             "--corpus", "--worst", "--runs", "--no-faults", "--accept-setting"})
+      if (const CLI::Option* const option = command.get_option_no_throw(name);
+          option != nullptr && option->count() > 0 && wanted->count() > 0)
+        throw CLI::ValidationError(fmt::format("{} applies only to a simulation, not to --real", name));
+  });
+}
+
+int run_on_real_processes(const Request& asked, ModelCommand run_models) {
+  Request request = asked;
+  request.seeds_given = true;  // a simulation's reproducer is a scenario like any other here
+  request.real.wanted = true;
+  if (request.command == Command::kExplore) {
+    if (request.paths.empty()) return real_failure({ErrorCode::kInvalid, "explore --real needs a scenario"});
+    request.real.testing = true;
+    request.real.budget = request.explore.budget.empty() ? "1h" : request.explore.budget;
+  }
+  const Plan plan = make_plan(request);
+  if (plan.exit_code != kHeld) return plan.exit_code;
+  request.seeds_given = asked.seeds_given;
+  const bool exact = std::ranges::any_of(plan.scenarios, defaults_to_virtual_time);
+  request.real.deterministic |= exact && request.check_determinism > Probability::never();
+  request.real.deterministic |= request.command == Command::kSweep && !request.real.wall_time &&
+                                std::ranges::count(plan.scenarios, "virtual", real::time_key_of) != 0;
+  if (request.command == Command::kReplay) {
+    if (request.replay.step || plan.scenarios.front().faults.faults.empty())
+      return real_failure({ErrorCode::kInvalid,
+                           "a replay of real programs needs a scenario with faults, and has no --step",
+                           "run it with `wavetank test`"});
+    request.real.deterministic = true;
+    request.seeds.resize(1);
+    request.failures.clear();
+  }
+  const bool sweep = request.command == Command::kSweep;
+  const std::string& copy = request.real.calibrate;
+  const bool application = std::ranges::any_of(
+      plan.scenarios, [](const scenarios::Scenario& each) { return real::application_of(each) != nullptr; });
+  if ((sweep || !copy.empty()) && (plan.scenarios.size() != 1 || application))
+    return real_failure({ErrorCode::kInvalid,
+                         fmt::format("{} takes one scenario of a simulated job", sweep ? "sweep" : "--calibrate")});
+  if (!copy.empty() && !spares_other_scenario(copy, fmt::format("# {}", kCalibrationComment))) return kUsageError;
+  for (scenarios::Scenario scenario : plan.scenarios) {
+    if (sweep || request.command == Command::kExplore) scenario.faults = {};
+    if (complain({.problems = experiment_of(scenario, {})->problems(request.real.isolated)})) return kUsageError;
+    const bool wall_time = !request.real.deterministic && !application && !exact;  // or else test_scenarios() decides
+    if (wall_time && complain({.problems = real::wall_time_problems(scenario)})) return kUsageError;
+  }
+  const auto runs = RealRuns::open(request, plan.settings, std::ranges::any_of(plan.scenarios, real::needs_kafka));
+  if (!runs) return runs.error();
+  if (application || request.real.testing || (exact && !sweep && copy.empty()))
+    return test_scenarios(request, plan.scenarios, **runs);
+  CHECK(run_models != nullptr, "only `test` and applications run without the models");
+  return run_models(request, plan, **runs);
+}
+
+std::optional<Result<scenarios::SuiteResult>> judge_record_file(const std::string& path, bool patterns) {
+  if (!real::is_record_file(path)) return std::nullopt;
+  return real::read_record(path).and_then(
+      [&](const real::Record& record) { return judge_stored(path, record, patterns); });
+}
+
+}  // namespace wavetank::cli

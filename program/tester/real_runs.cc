@@ -1,0 +1,439 @@
+// Each run has its own process, which leaves its record in the spool. One job is the default, so that a run
+// has the whole machine.
+#include "program/tester/real_runs.h"
+
+#include <fcntl.h>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cstdio>
+#include <cstdlib>
+#include <filesystem>
+#include <tuple>
+
+#include "cli/build.h"
+#include "cli/date.h"
+#include "cli/documents.h"
+#include "cli/interruption.h"
+#include "cli/output.h"
+#include "cli/results_file.h"
+#include "cli/run_one.h"
+#include "cli/shrinking.h"
+#include "env/escape.h"
+#include "env/text.h"
+#include "io/output_file.h"
+#include "io/programs.h"
+#include "real/application/duplicated_input.h"
+#include "real/application/known_failures.h"
+#include "real/host/prerequisites.h"
+#include "real/judge/full_timeline.h"
+#include "real/judge/judge.h"
+#include "real/record/file.h"
+#include "real/run/host_facts.h"
+#include "real/run/kept_brokers.h"
+#include "real/run/model_jobs.h"
+#include "real/run/preparation.h"
+#include "real/run/virtual_time.h"
+#include "real/search/control_runs.h"
+#include "real/search/exact_seed.h"
+#include "real/search/progress_file.h"
+#include "reports/baseline.h"
+#include "reports/ink.h"
+#include "reports/terminal.h"
+#include "reports/verdict.h"
+#include "reports/words.h"
+#include "scenarios/suite/pool.h"
+#include "scenarios/suite/verdict.h"
+#include "scenarios/text/reader.h"
+#include "scenarios/text/real_section.h"
+
+namespace wavetank::cli {
+namespace {
+
+constexpr Duration kRealShrinkBudget = 600_s;
+
+std::optional<real::RealOptions> given_real_options;
+
+bool failed_to_start(const scenarios::RunResult& run) { return scenarios::has_no_result(run.outcome); }
+
+uint64_t spool_key(const scenarios::RunResult& run) {
+  return hash_name(fmt::format("{}\n{}\n{}", run.scenario, run.path, run.seed));
+}
+
+std::string relation_to(const scenarios::Reproduction& kept, const real::Experiment& experiment,
+                        const real::RealOptions& options, const supervisor::Trace& trace) {
+  constexpr size_t kMostNamed = 10;
+  const bool same_steps = kept.digest == trace.digest;
+  // A digest covers the steps of a run, and not all that they have written.
+  const std::string start = same_steps ? "This run takes the same steps as the one that the reproducer recorded, but "
+                                       : "This is not the run that the reproducer recorded: ";
+  if (!same_steps && kept.build != build_identity())
+    return start + fmt::format("Wavetank {} made that one, and this is {}.", kept.build, build_identity());
+  std::vector<std::string> names = real::differing_facts(
+      kept.host, real::host_facts({experiment.setup(), options.kafka}, !options.minimal_environment, trace.host_files));
+  if (kept.host.empty() || names.empty())
+    return same_steps ? "This is exactly the run that the reproducer recorded."
+                      : start + "the scenario or something that it does not record differs.";
+  if (names.size() > kMostNamed) {
+    names[kMostNamed - 1] = fmt::format("and {} more", names.size() - kMostNamed + 1);
+    names.resize(kMostNamed);
+  }
+  return start + fmt::format("it differs in {}.", fmt::join(names, ", "));
+}
+
+std::string real_options_text(const RealRequest& request) {
+  return fmt::format("{}{}{}", request.kafka_home.empty() ? "" : " --kafka-home " + escape::shell(request.kafka_home),
+                     request.isolated ? "" : " --no-isolation",
+                     request.deterministic ? " --deterministic"
+                     : request.wall_time   ? " --wall-time"
+                                           : "");
+}
+
+}  // namespace
+
+void print_progress(const std::string& line) { fmt::print(stderr, "{}\n", escape::terminal(line)); }
+
+int real_failure(const Error& error) {
+  if (was_interrupted()) return kInterrupted;
+  print_error("{}", escape::terminal(error.message));
+  for (const std::string& line : lines_of(error.hint))
+    fmt::print(stderr, "  {}\n", escape::log_commands(escape::terminal(line)));
+  return error.code == ErrorCode::kInputOutput ? kOwnFailure : kUsageError;
+}
+
+void use_real_options(real::RealOptions options) { given_real_options = std::move(options); }
+
+std::optional<real::KafkaInstallation> check_machine(const RealRequest& request, bool with_kafka) {
+  if (given_real_options) return given_real_options->kafka;
+  std::vector<Error> missing;
+  const Result<std::string> java = with_kafka ? real::find_java() : std::string();
+  if (!java) missing.push_back(java.error());
+  Result<real::KafkaInstallation> kafka = with_kafka ? real::find_kafka(request.kafka_home) : real::KafkaInstallation();
+  if (!kafka) missing.push_back(kafka.error());
+  if (!missing.empty())
+    missing.back().hint +=
+        "\nAn application that does not use Kafka needs none of this with `kafka: {enabled: false}`.";
+  if (request.isolated &&
+      io::find_program("ip", fmt::format("{}:/usr/sbin:/sbin", io::environment_variable("PATH"))).empty())
+    missing.push_back({ErrorCode::kInvalid, "a real run needs the program `ip`", "sudo apt-get install iproute2"});
+  if (request.isolated && ::access("/etc/hosts", F_OK) != 0)
+    missing.push_back({ErrorCode::kInvalid, "a real run needs the file /etc/hosts", "sudo apt-get install netbase"});
+  if (const Result<void> possible = request.isolated ? real::check_namespaces() : Result<void>(); !possible)
+    missing.push_back(possible.error());
+  if (request.deterministic && missing.empty())
+    if (const Result<void> possible = real::check_virtual_time(); !possible)
+      missing.push_back(
+          {ErrorCode::kInvalid, possible.error().message, "This machine can test only without --deterministic."});
+  for (const Error& error : missing) real_failure(error);
+  if (!missing.empty()) return std::nullopt;
+  kafka->java = *java;
+  return std::move(*kafka);
+}
+
+std::unique_ptr<real::Experiment> experiment_of(const scenarios::Scenario& scenario, const real::ApplicationRun& run) {
+  return real::application_of(scenario) != nullptr ? real::application_experiment(scenario, run)
+                                                   : real::model_jobs().experiment(scenario);
+}
+
+scenarios::ScenarioResult asked_of_real(const scenarios::Scenario& scenario) {
+  scenarios::ScenarioResult asked = scenarios::asked_of(scenario);
+  real::ask_of_real_runs(asked);
+  real::add_duplicate_faults(scenario, asked);
+  if (scenario.expect.recovery_time.calm && !scenario.expect.recovery_time.max && !scenario.faults.faults.empty())
+    asked.invariants.push_back({.invariant = "recovery-time", .required = true});
+  if (real::application_of(scenario) != nullptr)
+    asked.text = scenarios::without_env_values(
+        scenarios::write_scenario(scenario, std::filesystem::absolute(scenario.path).parent_path()));
+  return asked;
+}
+
+RealRuns::RealRuns(const Request& request, std::vector<std::string> settings)
+    : request_(request),
+      settings_(std::move(settings)),
+      failures_(request, settings_),
+      terminal_(::fcntl(STDERR_FILENO, F_DUPFD_CLOEXEC, 0)),
+      began_(scenarios::wall_clock()) {}
+
+tl::expected<std::unique_ptr<RealRuns>, int> RealRuns::open(const Request& request, std::vector<std::string> settings,
+                                                            bool with_kafka) {
+  const auto refuse = [](const std::string& message) {
+    return tl::unexpected(real_failure({ErrorCode::kInvalid, message}));
+  };
+  std::unique_ptr<RealRuns> runs(new RealRuns(request, std::move(settings)));
+  for (const auto& [flag, text, time] :
+       {std::tuple("--budget: ", request.real.budget.empty() ? "30min" : request.real.budget, &runs->budget_),
+        std::tuple("--outage-budget: ", request.real.outage_budget, &runs->outage_budget_),
+        std::tuple("--longest-outage: ", request.real.longest_outage, &runs->longest_outage_)})
+    if (const Result<void> read = parse_option(text, *time); !read || *time < 0_s)
+      return refuse(flag + (read ? "it must not be negative" : read.error().message));
+  if (runs->longest_outage_ > 86'400_s) return refuse("--longest-outage: it must be at most 24h");
+  if (const Result<void> read = parse_option(request.real.longest_error, runs->longest_error_);
+      !read || runs->longest_error_ < 2_s)
+    return refuse("--longest-error: " + (read ? "it must be at least 2s" : read.error().message));
+  if (const Result<void> read =
+          request.timeout.empty() ? Result<void>() : parse_option(request.timeout, runs->timeout_);
+      !read)
+    return refuse("--timeout: " + read.error().message);
+  if (!request.replay.until.empty() && !parse_option(request.replay.until, runs->replay_until_))
+    return refuse("--until: a replay of real programs takes a time, such as 12.5s");
+  if (const std::string wrong = FailureShrinker(request, {}, nullptr).understand(); !wrong.empty())
+    return refuse("--shrink: " + wrong);
+  if (request.real.deterministic && request.real.wall_time)
+    return refuse("--wall-time cannot be combined with --deterministic or --check-determinism");
+  if (request.real.deterministic && !request.real.isolated)
+    return refuse("--deterministic cannot be combined with --no-isolation, because its randomness is predictable");
+  if (request.real.deterministic && !request.real.calibrate.empty())
+    return refuse("--calibrate measures wall time, so it cannot be combined with --deterministic");
+  if (!request.real.deterministic && request.check_determinism > Probability::never())
+    return refuse("--check-determinism applies only to a simulation, or with --deterministic");
+  if (!request.real.isolated && request.jobs > 1)
+    return refuse("--no-isolation cannot be combined with -j, because the runs would share their ports");
+  if (const auto progress = real::ProgressFile::read(request.real.resume); !progress)
+    return refuse(progress.error().message);
+  Result<std::optional<scenarios::SuiteResult>> baseline = read_baseline(request);
+  if (!baseline) return refuse(baseline.error().message);
+  runs->baseline_ = std::move(*baseline);
+  std::optional<real::KafkaInstallation> kafka = check_machine(request.real, with_kafka);
+  if (!kafka) return tl::unexpected(kUsageError);
+  Result<real::Spool> spool = real::Spool::create();
+  if (!spool) return refuse(spool.error().message);
+  runs->spool_ = std::move(*spool);
+  real::RealOptions& options = runs->options_ = given_real_options.value_or(real::RealOptions{std::move(*kafka)});
+  options.stop = watch_for_interruption();
+  options.keep = request.real.keep;
+  options.isolated = request.real.isolated;
+  options.whole_logs = request.command == Command::kReplay;
+  runs->use_virtual_time(request.real.deterministic);
+  if (!request.real.isolated)
+    fmt::print(
+        stderr,
+        "warning: the application is not isolated. It can reach this machine's network and whatever listens there.\n");
+  return runs;
+}
+
+void RealRuns::use_virtual_time(bool wanted) {
+  if (std::exchange(options_.deterministic, wanted) == wanted || given_real_options) return;
+  real::RealOptions with_progress = options_;
+  with_progress.progress = [](const std::string& line) { fmt::print(stderr, "{}\n", line); };
+  options_.kafka.prepared = wanted ? real::prepare_for_virtual_time(with_progress) : "";
+}
+
+void RealRuns::use_learning(real::Learning learning) {
+  learning_ = std::move(learning);
+  options_.strict = learning_.strict;
+  // One of these runs may come from a kept reference.
+  for (const scenarios::RunResult& result : learning_.results)
+    if (result.real) std::ranges::copy(result.real->unknown_calls, std::back_inserter(options_.usual_calls));
+}
+
+std::unique_ptr<real::Experiment> RealRuns::experiment(const scenarios::Scenario& scenario) const {
+  return experiment_of(scenario, learning_.run);
+}
+
+Result<real::Record> RealRuns::record_of(const scenarios::RunResult& run) const { return spool_.find(spool_key(run)); }
+
+scenarios::RunResult RealRuns::run_one(const scenarios::Scenario& scenario, uint64_t seed,
+                                       const RealBatch& batch) const {
+  real::ApplicationRun seed_run = learning_.run;
+  seed_run.reordered = batch.input_of(seed) == real::InputVariant::kReordered;
+  seed_run.longest_work = batch.longest_work;
+  const std::unique_ptr<real::Experiment> experiment = experiment_of(scenario, seed_run);
+  // Shrinking makes up plans that real processes may not be able to carry out.
+  if (const std::vector<scenarios::Problem> problems = experiment->problems(options_.isolated); !problems.empty())
+    return real::set_up_failure(scenario, seed, {ErrorCode::kInvalid, problems.front().message});
+  real::RealOptions options = options_;
+  options.parallel_runs =
+      static_cast<uint32_t>(std::clamp<size_t>(batch.scenarios.size() * batch.seeds.size(), 1, jobs_for(batch)));
+  options.burst = batch.input_of(seed) == real::InputVariant::kBurst;
+  if (batch.archives != nullptr && seed == batch.seeds.back())
+    options.platforms.wall_time = batch.archives->observing(options.platforms.wall_time);
+  options.minimal_environment = scenario.reproduces.environment == "minimal";
+  const std::string title = escape::terminal(fmt::format("{}, seed {}", scenario.name, seed));
+  ::dprintf(terminal_.number(), "real run: %s%s\n", title.c_str(),
+            options.burst ? ", without faults, with a burst of input"
+            : scenario.faults.faults.empty() && !real::has_duplicated_input(scenario) ? ", without faults"
+                                                                                      : "");
+  if (batch.origin.empty() || request_.verbose || !request_.real.keep.empty())
+    options.progress = [&, label = options.parallel_runs > 1 ? title + ": " : ""](const std::string& stage) {
+      ::dprintf(terminal_.number(), "  %s%s\n", label.c_str(), escape::terminal(stage).c_str());
+    };
+  options.keep_steps =
+      request_.check_determinism > Probability::never() && batch.checked &&
+      (batch.seeds.empty() || seed == batch.seeds.front() || Random(seed).chance(request_.check_determinism));
+  real::RealOutcome outcome = real::run_real(*experiment, seed, options);
+  scenarios::RunResult& result = outcome.result;
+  // The failure of an exact reproducer has had this check.
+  if (batch.origin.empty() && scenario.reproduces.mode.empty())
+    real::add_control_runs(scenario,
+                           {.experiment_of = [&](const auto& each) { return experiment_of(each, seed_run); },
+                            .report_progress = options.progress,
+                            .options = options},
+                           outcome);
+  real::accept_known_failures(scenario, result);
+  const bool replays = request_.command == Command::kReplay;
+  const bool has_failed = batch.origin.empty() && !replays && scenarios::is_failure(result, scenario.expect.violated);
+  const bool needs_reproducer = has_failed && scenario.reproduces.mode.empty() && !request_.failures.empty();
+  if (options.keep_steps ||
+      (has_failed && !(needs_reproducer && real::adopt_minimal_run(*experiment, options, result, outcome.record))))
+    real::check_exactness(*experiment, options, outcome.trace, result, outcome.record);
+  // A second replay catches more of the rare differences, and costs far less than a second test.
+  if (request_.check_determinism > Probability::never() && result.real && result.real->exact)
+    real::check_exactness(*experiment, options, outcome.trace, result, outcome.record);
+  if (has_failed || options.keep_steps) real::accept_known_failures(scenario, result);  // it was judged again
+  if (const scenarios::Reproduction& kept = scenario.reproduces;
+      outcome.record && options.deterministic && !kept.mode.empty() && kept.seed == seed) {
+    const std::string text = relation_to(kept, *experiment, options, outcome.trace);
+    options.progress(text);
+    result.caveats.insert(result.caveats.begin(), text);
+  }
+  if (replays && !batch.preparatory && scenario.reproduces.mode.empty())
+    result.caveats.emplace_back("The file records no exact run, so this is a new run of its faults in virtual time.");
+  if (outcome.record && (batch.preparatory || replays || !request_.real.calibrate.empty() ||
+                         scenarios::is_failure(result, scenario.expect.violated)))
+    if (const Result<void> written = spool_.add(spool_key(result), *outcome.record); !written)
+      result.caveats.push_back("The record was not kept: " + written.error().message);
+  if (result.real && !failed_to_start(result) && batch.origin.empty() && real::application_of(scenario) == nullptr &&
+      !options.deterministic)
+    result.real->prediction = real::model_jobs().predict(scenario, result, options);
+  return std::move(result);
+}
+
+uint32_t RealRuns::jobs_for(const RealBatch& batch) const {
+  if (request_.jobs != 0) return request_.jobs;
+  if (options_.deterministic && batch.inputs.empty()) return batch.max_fail == 1 ? 1 : processors();
+  return !batch.inputs.empty() && options_.isolated ? static_cast<uint32_t>(batch.seeds.size()) : 1;
+}
+
+void RealRuns::begin_test() {
+  test_began_ = scenarios::wall_clock();
+  if (!options_.kafka.java.empty() && !options_.deterministic)
+    options_.kafka.prepared = real::prepared_folder(options_.kafka);
+  options_.relay_services = true;
+  options_.usual_calls.clear();
+}
+
+void RealRuns::keep_brokers(bool keep) {
+  if (given_real_options) return;
+  options_.platforms.wall_time =
+      keep && !options_.deterministic ? real::with_kept_brokers() : real::Platform(real::on_host);
+}
+
+scenarios::SuiteOptions RealRuns::suite_options(const RealBatch& batch) const {
+  scenarios::SuiteOptions options{.seeds = batch.seeds, .chosen_seeds = batch.chosen_seeds};
+  if (!batch.preparatory) {
+    options.shard = request_.shard.index;
+    options.shards = request_.shard.count;
+  }
+  options.jobs = jobs_for(batch);
+  options.max_fail = batch.max_fail;
+  options.watchdog = timeout_;
+  options.stop = options_.stop;
+  options.run_options = "--real" + real_options_text(request_.real);
+  options.settings = settings_;
+  options.asked_of = asked_of_real;
+  if (batch.usual_run) options.last_start = began_ + budget_ - *batch.usual_run;
+  return options;
+}
+
+scenarios::SuiteResult RealRuns::run(const RealBatch& batch) {
+  scenarios::SuiteObserver silent;
+  const auto run = [&](const scenarios::Scenario& scenario, uint64_t seed) { return run_one(scenario, seed, batch); };
+  scenarios::SuiteResult suite = scenarios::run_suite(batch.scenarios, suite_options(batch), run, silent);
+  if (request_.command == Command::kReplay && !batch.preparatory && !suite.runs.empty())
+    if (const Result<real::Record> record = record_of(suite.runs.front()))
+      fmt::print("{}\n", real::full_timeline(*record, Time{} + replay_until_));
+  for (const scenarios::RunResult& result : suite.runs)
+    if (batch.preparatory && result.real)
+      std::ranges::copy(result.real->unknown_calls, std::back_inserter(options_.usual_calls));
+  uint64_t failing = 0;
+  for (scenarios::RunResult& result : suite.runs)
+    for (const scenarios::Scenario& scenario : batch.scenarios)
+      if (scenario.name == result.scenario && scenario.path == result.path && !failed_to_start(result) &&
+          scenarios::is_failure(result, scenario.expect.violated)) {
+        const Result<real::Record> record = record_of(result);
+        keep_failure(scenario, result, batch.origin, record ? &*record : nullptr);
+        ++failing;
+      }
+  const bool cut_short = std::exchange(suite.stopped_at_max_fail,
+                                       suite.stopped_at_max_fail && batch.max_fail != 0 && failing >= batch.max_fail);
+  if (cut_short && !suite.stopped_at_max_fail && std::ranges::none_of(suite.runs, failed_to_start)) note_budget(suite);
+  std::erase_if(suite.scenarios, [](const scenarios::ScenarioResult& each) {
+    return each.conclusion == scenarios::ScenarioResult::Conclusion::kNotRun;
+  });
+  if (request_.shrink.wanted && !batch.preparatory && !suite.interrupted) shrink(batch, suite);
+  return suite;
+}
+
+void RealRuns::note_budget(scenarios::SuiteResult& suite) {
+  const std::string reason =
+      fmt::format("The budget of {} ended with {} left; raise --budget, use -j, or shorten the input.",
+                  format_option(budget_), reports::counted(suite.planned - suite.runs.size(), "run"));
+  remark_ += reason + "\n";
+  const auto next = std::ranges::find(suite.scenarios, false, &scenarios::ScenarioResult::complete);
+  if (next == suite.scenarios.end() || next->conclusion == scenarios::ScenarioResult::Conclusion::kFailed) return;
+  next->conclusion = scenarios::ScenarioResult::Conclusion::kInconclusive;
+  next->reasons.push_back(reason);
+}
+
+void RealRuns::keep_failure(const scenarios::Scenario& scenario, scenarios::RunResult& run, const std::string& origin,
+                            const real::Record* record) {
+  const bool tested = real::application_of(scenario) != nullptr || request_.real.testing;
+  const auto test_command = [&](const std::string& path) {
+    return fmt::format("wavetank test {}{}", escape::shell(path), real_options_text(request_.real));
+  };
+  run.reproducer = failures_.keep(scenario, run, origin, tested ? FailureFolder::Reproduce(test_command) : nullptr);
+  if (!origin.empty()) run.command = origin;
+  if (run.reproducer.empty()) return;
+  if (on_reproducer_) on_reproducer_(run.reproducer, scenario);
+  if (tested)
+    run.command = test_command(run.reproducer);
+  else if (!origin.empty())
+    run.command = fmt::format("wavetank run {} --seed {} {}", escape::shell(run.reproducer), run.seed, run.options);
+  const std::string path =
+      std::filesystem::path(run.reproducer).replace_extension().string() + std::string(real::kRecordEnding);
+  if (record != nullptr && run.real && write_or_complain(path, real::record_bytes(*record))) run.real->record = path;
+}
+
+void RealRuns::shrink(const RealBatch& batch, scenarios::SuiteResult& suite) {
+  const RealBatch trials{
+      .scenarios = batch.scenarios, .seeds = std::vector<uint64_t>(std::max(request_.jobs, 1U)), .origin = "shrink"};
+  FailureShrinker shrinker(request_, {}, options_.stop);
+  shrinker.use_real_runs(
+      [&](const scenarios::Scenario& scenario, uint64_t seed) { return run_one(scenario, seed, trials); },
+      kRealShrinkBudget, timeout_);
+  shrinker.understand();
+  written_ &= shrinker.shrink_all(batch.scenarios, suite);
+}
+
+int RealRuns::report(scenarios::SuiteResult suite, const std::string& remark) {
+  suite.build = this_build();
+  suite.date = date_of_run();
+  suite.settings = settings_;
+  suite.wall_time = scenarios::wall_clock() - began_;
+  suite.interrupted |= was_interrupted();
+  reports::TerminalOptions terminal{.color = colors(request_),
+                                    .all_timeline = request_.timeline,
+                                    .verbose = request_.verbose,
+                                    .columns = columns(request_)};
+  terminal.remark = remark + remark_;
+  std::optional<reports::Comparison> comparison;
+  if (baseline_) comparison = reports::compare(*baseline_, suite, request_.report.noise_floor);
+  const reports::Contents contents{suite, comparison ? &*comparison : nullptr};
+  const auto unstarted =
+      std::ranges::find(suite.runs, scenarios::Outcome::kSetUpFailed, &scenarios::RunResult::outcome);
+  if (unstarted == suite.runs.end() || !std::ranges::all_of(suite.runs, failed_to_start))
+    say(suite.planned == 1 && suite.runs.size() == 1 ? reports::render_run(contents, terminal)
+                                                     : reports::render_suite(contents, terminal),
+        columns(request_));
+  if (unstarted != suite.runs.end())
+    real_failure({ErrorCode::kInvalid, reports::first_line(unstarted->trouble),
+                  unstarted->trouble.substr(unstarted->trouble.find('\n') + 1)});
+  const bool told = request_.format != OutputFormat::kGithub || tell_github(contents);
+  const bool written = write_documents(request_, contents) && told && written_ && failures_.all_written();
+  const int code = reports::verdict_of(contents).exit_code;
+  return code == kInterrupted || written ? code : kOwnFailure;
+}
+
+}  // namespace wavetank::cli

@@ -1,0 +1,134 @@
+// RealRuns: real runs in the suite that simulations use, with their records, reproducers and report.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "cli/command_line.h"
+#include "cli/failure_folder.h"
+#include "io/descriptor.h"
+#include "real/application/learning.h"
+#include "real/record/spool.h"
+#include "real/reference/fault_free_runs.h"
+#include "real/run/class_archives.h"
+#include "real/run/real_run.h"
+#include "scenarios/suite/suite.h"
+
+namespace wavetank::cli {
+
+struct RealBatch {
+  std::vector<scenarios::Scenario> scenarios;
+  std::vector<uint64_t> seeds;
+  std::vector<std::vector<uint64_t>> chosen_seeds = {};
+  /// The command that has made these scenarios up; "": they are the user's own. Made-up ones get no prediction.
+  std::string origin = {};
+  bool preparatory = false;  ///< every shard needs these runs and their records, so none is left out
+  /// By seed. The runs of a batch that has any go at once, unless `-j` limits them.
+  std::map<uint64_t, real::InputVariant> inputs = {};
+  uint64_t max_fail = 0;
+  /// With it, no run starts that would end after `--budget` if it took this long.
+  std::optional<Duration> usual_run = {};
+  bool checked = true;                            ///< --check-determinism applies to it
+  Duration longest_work = {};                     ///< as in real::ApplicationRun
+  const real::ClassArchives* archives = nullptr;  ///< not null: they observe the JVMs of the first run
+
+  real::InputVariant input_of(uint64_t seed) const {
+    return inputs.contains(seed) ? inputs.at(seed) : real::InputVariant::kAsGiven;
+  }
+};
+
+class RealRuns {
+ public:
+  /// Checks the machine, reads the baseline, and prints whatever is wrong. `request` must outlive the result.
+  static tl::expected<std::unique_ptr<RealRuns>, int> open(const Request& request, std::vector<std::string> settings,
+                                                           bool with_kafka);
+
+  /// Writes reproducers with their records, and shrinks if that was asked for. A set-up failure ends the batch.
+  scenarios::SuiteResult run(const RealBatch& batch);
+  /// Of a run of a preparatory batch, or of any run with `--calibrate`.
+  Result<real::Record> record_of(const scenarios::RunResult& run) const;
+  /// Prints the report, with `remark` below it, and writes the documents. Returns the exit code.
+  int report(scenarios::SuiteResult suite, const std::string& remark = {});
+
+  /// Writes the reproducer and, unless that is null, the record. `origin` is as in RealBatch.
+  void keep_failure(const scenarios::Scenario& scenario, scenarios::RunResult& run, const std::string& origin,
+                    const real::Record* record);
+
+  /// Gets the path and the scenario of each reproducer from now on. May be null.
+  using ReproducerListener = std::function<void(const std::string&, const scenarios::Scenario&)>;
+  void on_reproducer(ReproducerListener listener) { on_reproducer_ = std::move(listener); }
+
+  /// Starts the budget of one scenario's test. From then on, brokers start from a prepared state, and the requests to
+  /// all services are seen.
+  void begin_test();
+  /// For the next runs.
+  void use_virtual_time(bool wanted);
+  /// Whether the next runs in wall time pass their brokers on to later ones.
+  void keep_brokers(bool keep);
+  /// Until the next keep_brokers(), the programs' JVMs start from these archives.
+  void share_classes(const real::ClassArchives& archives) {
+    options_.platforms.wall_time = archives.sharing(options_.platforms.wall_time);
+  }
+  Time test_began() const { return test_began_; }
+  Duration budget() const { return budget_; }
+  Duration longest_error() const { return longest_error_; }
+  Duration longest_outage() const { return longest_outage_; }
+  Duration outage_budget() const { return outage_budget_; }
+  const real::RealOptions& options() const { return options_; }
+
+  /// Later runs are judged by what the runs without faults have shown.
+  void use_learning(real::Learning learning);
+  const real::Learning& learning() const { return learning_; }
+  /// `scenario` must outlive the experiment, which is valid until the next use_learning().
+  std::unique_ptr<real::Experiment> experiment(const scenarios::Scenario& scenario) const;
+
+ private:
+  RealRuns(const Request& request, std::vector<std::string> settings);
+  scenarios::SuiteOptions suite_options(const RealBatch& batch) const;
+  scenarios::RunResult run_one(const scenarios::Scenario& scenario, uint64_t seed, const RealBatch& batch) const;
+  uint32_t jobs_for(const RealBatch& batch) const;
+  void note_budget(scenarios::SuiteResult& suite);
+  void shrink(const RealBatch& batch, scenarios::SuiteResult& suite);
+
+  const Request& request_;
+  std::vector<std::string> settings_;
+  real::RealOptions options_;
+  real::Learning learning_;
+  FailureFolder failures_;
+  ReproducerListener on_reproducer_;
+  std::optional<scenarios::SuiteResult> baseline_;
+  real::Spool spool_;
+  io::Descriptor terminal_;  // standard error, which a run's own process does not inherit
+  Duration budget_;
+  Duration timeout_ = 86'400_s;
+  Duration longest_error_ = 60_s;
+  Duration longest_outage_;
+  Duration outage_budget_;
+  Duration replay_until_ = Time::never() - Time{};
+  Time began_;
+  Time test_began_;
+  std::string remark_;
+  bool written_ = true;
+};
+
+/// `scenario` and `run` must outlive the experiment.
+std::unique_ptr<real::Experiment> experiment_of(const scenarios::Scenario& scenario, const real::ApplicationRun& run);
+/// As scenarios::asked_of(), for real runs, and without an application's secrets.
+scenarios::ScenarioResult asked_of_real(const scenarios::Scenario& scenario);
+
+/// For a program whose runs have another platform than this machine, and so need neither Kafka nor namespaces. The
+/// command line still sets `stop`, `keep` and `isolated`.
+void use_real_options(real::RealOptions options);
+
+/// What isolation needs, and Java and Kafka if they are wanted; otherwise the installation is empty. Prints each
+/// missing piece with the command that supplies it.
+std::optional<real::KafkaInstallation> check_machine(const RealRequest& request, bool with_kafka);
+/// Prints the error with its hint, and returns the exit code.
+int real_failure(const Error& error);
+/// Prints a line about a run in progress to standard error.
+void print_progress(const std::string& line);
+
+}  // namespace wavetank::cli

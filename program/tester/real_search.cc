@@ -1,0 +1,139 @@
+// Each failure becomes a scenario of the suite, with the one run that shows it.
+#include "program/tester/real_search.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <filesystem>
+
+#include "cli/build.h"
+#include "cli/run_one.h"
+#include "env/escape.h"
+#include "io/inputs.h"
+#include "real/kafka/servers.h"
+#include "real/record/file.h"
+#include "real/search/exact_seed.h"
+#include "real/search/progress_file.h"
+#include "real/search/search.h"
+#include "real/search/trial_verdict.h"
+#include "scenarios/suite/pool.h"
+#include "scenarios/suite/real_search.h"
+#include "scenarios/suite/verdict.h"
+#include "scenarios/text/reader.h"
+
+namespace wavetank::cli {
+namespace {
+
+/// Without --budget, the standard set may take this long, and further faults end much earlier.
+constexpr Duration kDefaultBudget = 7200_s;
+constexpr Duration kDefaultFurtherBudget = 600_s;
+
+/// The budget counts from now, which is after the fault-free runs.
+real::SearchSettings search_settings(const Request& request, const RealRuns& runs) {
+  const bool has_budget = !request.real.budget.empty();
+  return {.experiment_of = [&runs](const scenarios::Scenario& scenario) { return runs.experiment(scenario); },
+          .report_progress = print_progress,
+          .options = runs.options(),
+          .began = runs.test_began(),
+          .deadline = scenarios::wall_clock() + (has_budget ? runs.budget() : kDefaultBudget),
+          .cores = processors(),
+          .jobs = request.jobs,
+          .shard = request.shard.index,
+          .shards = request.shard.count,
+          .max_fail = std::max<uint64_t>(request.max_fail, 1),
+          .seed = request.seeds.empty() ? 1 : request.seeds.front(),
+          .longest_error = runs.longest_error(),
+          .longest_outage = runs.longest_outage(),
+          .outage_budget = runs.outage_budget(),
+          .reserve = has_budget ? 0_s : kDefaultBudget - kDefaultFurtherBudget,
+          .quick = request.real.quick};
+}
+
+void name_outlasted_limit(real::FoundFailure& failure) {
+  std::optional<scenarios::RealRun>& real = failure.run.real;
+  if (!real || !real->cause || failure.trial.limit.empty()) return;
+  real->cause->story += real->cause->pattern == "job-failed"
+                            ? " The setting that limits the outage is restart-strategy."
+                            : " " + failure.trial.limit;
+  if (!real->causes.empty()) real->causes.front() = *real->cause;
+}
+
+/// A run in another environment may have replaced the failure's own, so the sentences name no times.
+void add_narrowness(real::FoundFailure& failure) {
+  std::optional<scenarios::RealRun>& real = failure.run.real;
+  if (!real || !real->cause || failure.narrowness.empty()) return;
+  real->cause->story += " " + failure.narrowness;
+  if (!real->causes.empty()) real->causes.front() = *real->cause;
+}
+
+void keep_unconfirmed(const Request& request, const real::Record& record, scenarios::RealSearch& search) {
+  const Result<std::string> folder = real::create_new_folder(request.failures, search.scenario + "-unconfirmed");
+  const std::string path = fmt::format("{}/{}{}", folder.value_or(""), search.scenario, real::kRecordEnding);
+  if (folder && real::write_record(path, record))
+    search.limits.push_back(
+        fmt::format("A failure was not confirmed. `wavetank report {}` shows it.", escape::shell(path)));
+}
+
+Result<real::SearchResult> resume_search(const Request& request, const real::SearchSubject& subject,
+                                         const RealRuns& runs, real::SearchSettings settings) {
+  if (request.real.resume.empty()) return real::search_for_failure(subject, settings);
+  Result<real::ProgressFile> progress = real::ProgressFile::read(request.real.resume);
+  if (!progress) return tl::unexpected(progress.error());
+  io::release_input(request.real.resume);
+  const std::string fingerprint =
+      fmt::format("{}/{}/{}/{}{}", real::fingerprint_of(*runs.experiment(subject.scenario)), build_identity(),
+                  runs.options().kafka.version, request.real.deterministic ? "virtual" : "wall",
+                  request.real.quick ? "/quick" : "");
+  settings.earlier = progress->faults_of(fingerprint);
+  if (settings.earlier.empty())
+    print_progress(request.real.resume +
+                   " has no progress for this scenario, these files and these libraries, so the search begins anew.");
+  Result<real::SearchResult> found = real::search_for_failure(subject, settings);
+  if (const Result<void> written = found ? progress->add(fingerprint, found->summary) : Result<void>(); !written)
+    print_progress("warning: --resume: " + written.error().message);
+  return found;
+}
+
+}  // namespace
+
+Result<scenarios::SuiteResult> run_search(const Request& request, real::SearchSubject subject,
+                                          const std::string& origin, RealRuns& runs,
+                                          scenarios::SuiteResult fault_free) {
+  if (const real::KafkaInstallation& kafka = runs.options().kafka;
+      !kafka.prepared.empty() && !real::has_class_archive(kafka)) {
+    print_progress("Preparing a faster start of the brokers, once for this machine.");
+    real::create_class_archive(kafka);
+  }
+  // A reproducer measures the commit interval again, and its digest must not depend on that.
+  if (real::ApplicationSpec* const spec = real::application_of(subject.scenario))
+    spec->settle = std::max(spec->settle, 1_s * (runs.learning().run.commit_interval * 4 / 3_s + 1));
+  const real::SearchSettings settings = search_settings(request, runs);
+  Result<real::SearchResult> found = resume_search(request, subject, runs, settings);
+  runs.keep_brokers(false);
+  if (!found) return tl::unexpected(found.error());
+  scenarios::SuiteResult suite = std::move(fault_free);
+  size_t number = request.shard.index;
+  for (real::FoundFailure& failure : found->failures) {
+    if (number > 1) failure.run.scenario = failure.scenario.name += fmt::format("-{}", number);
+    number += request.shard.count;
+    failure.scenario.text =
+        scenarios::write_scenario(failure.scenario, std::filesystem::absolute(failure.scenario.path).parent_path());
+    real::give_exact_seed(failure, settings);
+    real::accept_known_failures(failure.scenario, real::faults_of_trial(failure.trial), failure.run);
+    name_outlasted_limit(failure);
+    add_narrowness(failure);
+    runs.keep_failure(failure.scenario, failure.run, origin, failure.record ? &*failure.record : nullptr);
+    suite.scenarios.push_back(scenarios::judge(asked_of_real(failure.scenario), {&failure.run}, true));
+    suite.runs.push_back(std::move(failure.run));
+    ++suite.planned;
+  }
+  for (const real::Record& record : found->unconfirmed)
+    if (!request.failures.empty()) keep_unconfirmed(request, record, found->summary);
+  suite.real_searches.push_back(std::move(found->summary));
+  suite.interrupted = found->interrupted;
+  if (request.shard.count > 1) suite.shard = fmt::format("{}/{}", request.shard.index, request.shard.count);
+  scenarios::add_search_doubts(suite);
+  return suite;
+}
+
+}  // namespace wavetank::cli

@@ -1,0 +1,13 @@
+// The search of `wavetank test` and `explore --real`, with its reproducers, as a part of a suite.
+#pragma once
+
+#include "program/tester/real_runs.h"
+#include "real/search/variation.h"
+
+namespace wavetank::cli {
+
+/// Returns `fault_free`, the subject's runs without faults, with the search and its failures. `origin` is the command.
+Result<scenarios::SuiteResult> run_search(const Request& request, real::SearchSubject subject,
+                                          const std::string& origin, RealRuns& runs, scenarios::SuiteResult fault_free);
+
+}  // namespace wavetank::cli

@@ -1,0 +1,74 @@
+// A missing product is an error only for a scenario that uses it.
+#include "program/tester/recipe_commands.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
+#include "cli/commands.h"
+#include "cli/files.h"
+#include "cli/output.h"
+#include "cli/plan.h"
+#include "env/escape.h"
+#include "env/text.h"
+#include "program/tester/real_runs.h"
+#include "real/application/without_kafka.h"
+#include "real/services/recipe_installation.h"
+
+namespace wavetank::cli {
+namespace {
+
+int refuse_recipe(const std::vector<scenarios::Problem>& problems) {
+  if (problems.front().file.empty())
+    return real_failure({ErrorCode::kInvalid, problems.front().message, problems.front().hint});
+  complain(LoadedScenarios{.problems = problems});
+  return kUsageError;
+}
+
+}  // namespace
+
+std::string state_of_recipes() {
+  std::string text = "Recipes for services:\n";
+  for (const auto& [name, source] : real::built_in_recipes()) {
+    const auto found = real::find_installation(real::read_recipe(name, "").value(), name, "");
+    const std::vector<std::string> lines =
+        found ? std::vector{"installed in " + (found->jars.empty() ? found->folders.front() : found->jars)}
+              : lines_of("missing: " + found.error().hint);
+    for (size_t i = 0; i < lines.size(); ++i)
+      text += fmt::format("  {:<11} {}\n", i == 0 ? name : "", escape::terminal(lines[i]));
+  }
+  return text;
+}
+
+int check_for_scenarios(Request request) {
+  request.seeds_given = true;
+  request.real.wanted = true;
+  const Plan plan = make_plan(request);
+  if (plan.exit_code != kHeld) return plan.exit_code;
+  bool complete = check_machine(request.real, std::ranges::any_of(plan.scenarios, real::needs_kafka)).has_value();
+  for (const scenarios::Scenario& scenario : plan.scenarios)
+    complete &= !complain({.problems = experiment_of(scenario, {})->problems(request.real.isolated)});
+  if (!complete) return kUsageError;
+  say(escape::terminal(fmt::format("This machine can test {}.", fmt::join(request.paths, ", "))) + "\n");
+  return kHeld;
+}
+
+int install_recipe(const std::string& use) {
+  const auto recipe = real::read_recipe(use, ".");
+  if (!recipe) return refuse_recipe(recipe.error());
+  const Result<std::string> folder = real::install_recipe(*recipe);
+  if (!folder) return real_failure(folder.error());
+  say(escape::terminal(fmt::format("{} is in {}", recipe->name, *folder)) + "\n");
+  return kHeld;
+}
+
+int show_recipe(const std::string& name) {
+  if (real::names_recipe_file(name))
+    return real_failure({ErrorCode::kInvalid, "--show-recipe takes the name of a built-in recipe, such as postgresql"});
+  if (const auto recipe = real::read_recipe(name, ""); !recipe) return refuse_recipe(recipe.error());
+  fmt::print("{}", real::built_in_recipes().at(name));
+  return kHeld;
+}
+
+}  // namespace wavetank::cli

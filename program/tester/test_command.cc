@@ -1,0 +1,349 @@
+// `wavetank test`: its options, and the scenario that they stand for.
+#include <fmt/format.h>
+
+#include <CLI/CLI.hpp>
+#include <algorithm>
+#include <ctime>
+#include <filesystem>
+
+#include "cli/commands.h"
+#include "cli/files.h"
+#include "cli/options.h"
+#include "cli/output.h"
+#include "env/calendar.h"
+#include "env/escape.h"
+#include "io/output_file.h"
+#include "program/tester/application_test.h"
+#include "program/tester/commands.h"
+#include "program/tester/flink_setup.h"
+#include "program/tester/recipe_commands.h"
+#include "real/application/without_kafka.h"
+#include "real/run/virtual_time.h"
+#include "real/samples/sample.h"
+#include "real/spec/flink_files.h"
+#include "scenarios/text/name.h"
+#include "scenarios/text/reader.h"
+#include "scenarios/text/real_section.h"
+#include "scenarios/text/review.h"
+
+namespace wavetank::cli {
+namespace {
+
+constexpr const char* kDefaultTestFile = "wavetank-test.yaml";
+constexpr const char* kFlinkOptionGroup = "A Flink job, in place of a command";
+constexpr std::string_view kTestComment =
+    "# Written by `wavetank test`. `wavetank explain application` lists the keys.\n";
+
+struct TestRequest {
+  std::vector<std::string> inputs;  ///< TOPIC=FILE
+  std::vector<std::string> outputs;
+  std::vector<std::string> ignore;
+  real::InputSpec input;  ///< what all inputs have in common
+  std::string rate;
+  real::ApplicationSpec application;
+  std::string flink_file;  ///< a jar or a script
+  std::string file;
+  std::string install_recipe;
+  std::string show_recipe;
+  bool check = false;
+  bool install = false;
+  std::string install_flink;  ///< a version
+  uint32_t workers = 0;
+  std::vector<const CLI::Option*> describing;  ///< the options that only stand for a scenario
+};
+
+template <class T>
+CLI::Option* add_typed(CLI::App& command, const char* name, T& value, const char* type, const char* help) {
+  return command.add_option(name, value, help)->type_name(type)->allow_extra_args(false);
+}
+
+void describe_application(CLI::App& command, TestRequest& own) {
+  real::ApplicationSpec& spec = own.application;
+  const std::vector<CLI::Option*> options{
+      add_typed(command, "--input", own.inputs, "TOPIC=FILE",
+                "Send the records of the file (lines, JSON, CSV or a dump) to this topic; repeat for several"),
+      add_typed(command, "--input-format", own.input.format, "FORMAT",
+                "Read the files as lines, json, csv, console, kcat or rpk (default: detected)"),
+      add_typed(command, "--records", own.input.records, "N",
+                "Send this many records to each topic, repeating the file"),
+      add_typed(command, "--unique", own.input.unique, "FIELD",
+                "Change this field in each repetition: a JSON path, a column's name or number, or kafka.key"),
+      add_typed(command, "--key", own.input.key, "FIELD", "Use this field of each line as its Kafka key"),
+      add_typed(command, "--event-time", own.input.event_time, "FIELD",
+                "Advance the time in this field in each repetition"),
+      command.add_flag("--keep-timestamps", own.input.keep_timestamps,
+                       "Send the timestamps of the dump or of --event-time, not the current time"),
+      add_typed(command, "--partitions", own.input.partitions, "N",
+                "Partitions of each input topic (default: 4, or those of a dump)"),
+      add_typed(command, "--rate", own.rate, "RATE", "Send at this rate, such as 50/s (default: all within 10s)"),
+      command.add_flag("--backlog", spec.backlog,
+                       "Write the input before the application starts, and let it exit with 0"),
+      add_typed(command, "--workers", own.workers, "N",
+                "Run this many instances of the command (default: 1), or TaskManagers")
+          ->check(CLI::Range(1U, 100U).description("")),
+      add_typed(command, "--env", spec.workers.env, "NAME=VALUE",
+                "Set a variable; ${KAFKA_BOOTSTRAP_SERVERS} and ${WAVETANK_DATA} expand"),
+      add_typed(command, "--address", spec.kafka.addresses, "HOST:PORT",
+                "Make the brokers reachable there, besides localhost:9092 and kafka:9092"),
+      add_typed(command, "--output", own.outputs, "TOPIC[=GUARANTEE]",
+                "Judge this topic, as exactly_once or at_least_once, or not at all with none"),
+      add_typed(command, "--ignore", own.ignore, "TOPIC:FIELD", "Do not compare this field of an output"),
+      add_typed(command, "-o,--write", own.file, "PATH",
+                "Write the scenario to this new file (default: wavetank-test.yaml)")};
+  for (CLI::Option* option : options)
+    own.describing.push_back(option->group("The application, in place of a scenario"));
+}
+
+void describe_flink_job(CLI::App& command, TestRequest& own) {
+  real::FlinkSpec& job = own.application.flink;
+  for (CLI::Option* option :
+       {add_typed(command, "--flink", own.flink_file, "FILE",
+                  "Run this jar, SQL script or Python file on a Flink cluster; its arguments follow --"),
+        add_typed(command, "--flink-config", job.config, "FILE",
+                  "Its config.yaml, flink-conf.yaml, FlinkDeployment, manifests or Compose file"),
+        add_typed(command, "--flink-deployment", job.deployment, "NAME", "Select one of several in that file"),
+        add_typed(command, "--class", job.main_class, "NAME",
+                  "Its main class (default: the deployment's or the manifest's)"),
+        add_typed(command, "-D,--flink-property", job.properties, "KEY=VALUE", "Override a setting"),
+        add_typed(command, "--flink-table-property", job.table_properties, "TABLE:KEY=VALUE",
+                  "Override an option of a SQL script's table or catalog"),
+        add_typed(command, "--flink-library", job.libraries, "PATH", "Add a jar, or a folder of jars, to Flink's lib"),
+        add_typed(command, "--flink-connector", job.connectors, "NAME",
+                  "Use or install kafka, jdbc, avro, avro-confluent or iceberg"),
+        add_typed(command, "--flink-python", job.python, "PATH",
+                  "The Python with PyFlink (default: .venv, venv or python3)"),
+        add_typed(command, "--flink-shared-folder", job.shared_folders, "PATH",
+                  "All of production's machines share this folder"),
+        add_typed(command, "--flink-local-folder", job.local_folders, "PATH",
+                  "Each of them has this folder on its own disk"),
+        add_typed(command, "--flink-version", job.version, "VERSION",
+                  "Such as 1.18 (default: from the job's files, $FLINK_HOME, or the latest installed)")})
+    own.describing.push_back(option->group(kFlinkOptionGroup));
+}
+
+void describe_test(CLI::App& command, TestRequest& own, Request& request, OptionTexts& texts) {
+  command.group("Test real systems (also `run --real`, `explore --real` and `sweep --real`)");
+  command
+      .add_option("ARGUMENT", request.paths, "Scenario files; or, with --input and after --, the application's command")
+      ->type_name("");
+  describe_application(command, own);
+  describe_flink_job(command, own);
+  command.add_flag("--check", own.check, "Only check that this machine has all that a test, or the scenario, needs");
+  add_text(command, "--show-recipe", own.show_recipe, "NAME", "Print the built-in recipe of a service, to copy it");
+  add_text(command, "--install-recipe", own.install_recipe, "NAME|FILE",
+           "Download a recipe's product with Maven or micromamba into the user's cache");
+  command.add_flag("--install-kafka", own.install, "Download Kafka with Maven into the user's cache");
+  add_text(command, "--install-flink", own.install_flink, "VERSION",
+           "Download Flink 1.17 to 1.20 or 2 likewise, with connectors");
+  add_settings(command, request);
+  add_text(command, "--seed", texts.seed, "N", "The seed of the run or the search (default: 1)");
+  add_text(command, "--check-determinism", texts.check_determinism, "SHARE",
+           "With --deterministic: replay this share of the runs twice, and name the first call that differs");
+  add_text(command, "--seeds", texts.seeds, "N|A..B", "Run the scenario's own faults N times");
+  add_jobs(command, request, "The most runs at once (default: as many as the cores allow in a search, else 1)");
+  add_text(command, "--shard", texts.shard, "2/4|auto", "Run one shard of the faults, such as 2/4");
+  add_typed(command, "--max-fail", request.max_fail, "N",
+            "Stop after N failures (default: 1, or all runs of the scenario's own faults)");
+  command
+      .add_flag("--shrink{auto}", request.shrink.budget,
+                "Shrink the scenario's own faults if they fail, for at most TIME (default: 10min)")
+      ->type_name("[=TIME]");
+  add_text(command, "--failures", request.failures, "DIR",
+           "Write reproducers and records to this directory (default: wavetank-failures)");
+  command.add_flag("--timeline", request.timeline, "Show the full timeline of a failing run");
+  add_verbose(command, request);
+  add_documents(command, request, false);
+  add_text(command, "--format", texts.format, "human|github",
+           "github also prints annotations and writes a summary to GITHUB_STEP_SUMMARY");
+  std::vector<CLI::Option*> options;
+  add_real_options(command, request, options);
+  command.footer(
+      "Runs the application on a real Kafka, first without faults. It then searches for a fault under which results "
+      "are\n"
+      "lost, duplicated or reordered, or the application gets stuck, and says why. A scenario with faults gets only "
+      "those.\n"
+      "\n"
+      "Examples:\n"
+      "  wavetank test --input orders.v1=sample.jsonl -- java -jar payments.jar\n"
+      "  wavetank test --input orders=sample.jsonl --records 200 --unique id --workers 2 -- python3 app.py\n"
+      "  wavetank test --input orders=sample.jsonl --flink job.jar --flink-config config.yaml\n"
+      "  wavetank test --input orders=sample.jsonl --flink job.sql --flink-config deployment.yaml\n"
+      "  wavetank test wavetank-test.yaml --html report.html\n"
+      "\n"
+      "Exit codes:\n"
+      "  0 passed   1 failed   2 usage or set-up error   3 internal error   4 not deterministic\n"
+      "  6 inconclusive   130 interrupted");
+}
+
+std::string check_test(const Request& request, const TestRequest& own) {
+  if (!own.install_flink.empty()) return request.paths.empty() ? "" : "--install-flink takes only a version";
+  if (!own.install_recipe.empty() || !own.show_recipe.empty())
+    return request.paths.empty() ? "" : "--install-recipe and --show-recipe take only a recipe";
+  if (own.check && !own.install && own.inputs.empty() && own.flink_file.empty()) return "";
+  if (own.check || own.install)
+    return request.paths.empty() || (own.check && !own.flink_file.empty())
+               ? ""
+               : "--check takes only a scenario or a Flink job, and --install-kafka no scenario or command";
+  for (const CLI::Option* option : own.describing)
+    if (option->count() > 0 && option->get_group() == kFlinkOptionGroup && own.flink_file.empty())
+      return option->get_name() + " needs --flink FILE";
+  if (!own.inputs.empty())
+    return request.paths.empty() && own.flink_file.empty() ? "the application's command is missing; put it after --"
+                                                           : "";
+  for (const CLI::Option* option : own.describing)
+    if (option->count() > 0) return option->get_name() + " needs --input; a scenario file has a key for it";
+  return request.paths.empty() ? "give a scenario file, or --input TOPIC=FILE and the application's command after --"
+                               : "";
+}
+
+real::OutputSpec& output_named(real::ApplicationSpec& spec, const std::string& name) {
+  const auto known = std::ranges::find(spec.outputs, name, &real::OutputSpec::name);
+  return known != spec.outputs.end() ? *known : spec.outputs.emplace_back(real::OutputSpec{name});
+}
+
+/// Without its inputs and outputs.
+real::ApplicationSpec described_application(const Request& request, const TestRequest& own) {
+  real::ApplicationSpec spec = own.application;
+  spec.flink.script = own.flink_file;
+  if (spec.flink.is_jar()) std::swap(spec.flink.jar, spec.flink.script);
+  if (spec.flink.given())
+    std::tie(spec.flink.arguments, spec.flink.taskmanagers, spec.flink.env) =
+        std::tie(request.paths, own.workers, spec.workers.env);
+  else
+    spec.workers.command = request.paths;
+  spec.workers.count = std::max(own.workers, 1U);
+  spec.directory = ".";
+  return spec;
+}
+
+Result<scenarios::Scenario> described_scenario(const Request& request, const TestRequest& own) {
+  scenarios::Scenario scenario(real::application_kind());
+  real::ApplicationSpec& spec = *real::application_of(scenario) = described_application(request, own);
+  const auto split = [](const std::string& text, char at) {
+    const size_t place = std::min(text.find(at), text.size());
+    return std::pair(text.substr(0, place), text.substr(std::min(place + 1, text.size())));
+  };
+  for (const std::string& text : own.inputs) {
+    real::InputSpec& input = spec.inputs.emplace_back(own.input);
+    std::tie(input.name, input.file) = split(text, '=');
+    if (input.file.empty()) return make_error(ErrorCode::kInvalid, fmt::format("--input {}: write TOPIC=FILE", text));
+    if (const Result<void> read = own.rate.empty() ? Result<void>() : parse_option(own.rate, input.rate.emplace());
+        !read)
+      return make_error(ErrorCode::kInvalid, "--rate: " + read.error().message);
+  }
+  for (const std::string& text : own.outputs) {
+    const auto [topic, guarantee] = split(text, '=');
+    output_named(spec, topic).guarantee = guarantee.empty() ? "auto" : guarantee;
+  }
+  for (const std::string& text : own.ignore) {
+    const auto [topic, field] = split(text, ':');
+    if (field.empty()) return make_error(ErrorCode::kInvalid, fmt::format("--ignore {}: write TOPIC:FIELD", text));
+    output_named(spec, topic).ignore.push_back(field);
+  }
+  scenario.name = scenarios::as_scenario_name(own.file.empty() ? std::filesystem::current_path().filename().string()
+                                                               : std::filesystem::path(own.file).stem().string());
+  if (scenario.name.empty()) scenario.name = "application";
+  const std::string now = to_iso8601(std::time(nullptr) * (1_s).ns);
+  spec.date = now.substr(0, now.find('T'));
+  return scenario;
+}
+
+/// An earlier file is never replaced, because the user may have edited it.
+Result<scenarios::Scenario> write_test_scenario(scenarios::Scenario scenario, const std::string& wanted) {
+  const std::filesystem::path first = wanted.empty() ? kDefaultTestFile : wanted;
+  scenario.text =
+      std::string(kTestComment) + scenarios::write_scenario(scenario, std::filesystem::absolute(first).parent_path());
+  scenario.path = first;
+  std::error_code ignored;
+  for (int number = 2;
+       std::filesystem::exists(scenario.path, ignored) && real::contents_of(scenario.path) != scenario.text; ++number)
+    scenario.path =
+        first.parent_path() / fmt::format("{}-{}{}", first.stem().string(), number, first.extension().string());
+  if (!std::filesystem::exists(scenario.path, ignored))
+    if (Result<void> written = io::write_file(scenario.path, scenario.text, io::IfExists::kFail); !written)
+      return tl::unexpected(written.error());
+  fmt::print(stderr, "Wrote {0}. Keep it, and run it again with: wavetank test {0}\n",
+             escape::terminal(escape::shell(scenario.path)));
+  if (scenarios::without_env_values(scenario.text) != scenario.text)
+    fmt::print(
+        stderr,
+        "It has your arguments and the values of --env in clear, so check it for secrets before you commit it.\n");
+  return scenario;
+}
+
+int test_command_line(const Request& request, const TestRequest& own) {
+  const Result<scenarios::Scenario> described = described_scenario(request, own);
+  if (!described) return real_failure(described.error());
+  scenarios::ReadResult read = scenarios::read_scenario_text(
+      {&real::application_kind(), 1}, "the options", scenarios::write_scenario(*described, "."), request.settings);
+  if (read.scenario) {
+    if (!own.flink_file.empty()) real::configure_new_flink_test(*real::application_of(*read.scenario));
+    protect_scenario_files(*read.scenario);
+    const std::vector<scenarios::Problem> doubts = real::record_sample_formats(*real::application_of(*read.scenario));
+    const scenarios::InputCheck check = scenarios::review_extension_of(*read.scenario)->check_inputs(*read.scenario);
+    fmt::print(stderr, "{}{}{}", scenarios::render(check.notes), scenarios::render(doubts),
+               scenarios::render(check.warnings));
+    read.problems = check.problems;
+    if (read.problems.empty()) read.problems = experiment_of(*read.scenario, {})->problems(request.real.isolated);
+  }
+  if (complain(LoadedScenarios{.problems = read.problems}) || !read.scenario || !spares_inputs()) return kUsageError;
+  const std::filesystem::path folder =
+      std::filesystem::absolute(own.file.empty() ? kDefaultTestFile : own.file).parent_path();
+  if (std::error_code ignored; !std::filesystem::is_directory(folder, ignored))
+    return real_failure({ErrorCode::kInvalid, fmt::format("--write: the folder {} does not exist", folder.string())});
+  read.scenario->path = own.file.empty() ? kDefaultTestFile : own.file;
+  const auto runs = RealRuns::open(request, {}, real::needs_kafka(*read.scenario));
+  if (!runs) return runs.error();
+  return test_scenarios(request, {*read.scenario}, **runs,
+                        [&](scenarios::Scenario learnt) { return write_test_scenario(std::move(learnt), own.file); });
+}
+
+int run_test(Request request, const TestRequest& own) {
+  request.real.testing = true;
+  if (!own.show_recipe.empty()) return show_recipe(own.show_recipe);
+  if (!own.install_recipe.empty()) return install_recipe(own.install_recipe);
+  if (own.check && own.flink_file.empty() && !request.paths.empty()) return check_for_scenarios(request);
+  request.real.deterministic |= !own.flink_file.empty() && request.check_determinism > Probability::never();
+  if (own.install) {
+    fmt::print(stderr, "Downloading Kafka with Maven.\n");
+    const Result<std::string> home = real::install_kafka();
+    if (!home) return real_failure(home.error());
+    say(escape::terminal("Kafka is in " + *home) + "\n");
+  }
+  real::ApplicationSpec job = described_application(request, own);
+  if (!own.install_flink.empty()) {
+    if (const int code = install_flink_for(own.install_flink, job); code != kHeld) return code;
+    if (job.flink.version.empty()) job.flink.version = own.install_flink;
+  }
+  if (!own.check && (own.install || !own.install_flink.empty())) return kHeld;
+  if (!own.check) return own.inputs.empty() ? run_on_real_processes(request) : test_command_line(request, own);
+  // The job's files and the recipes come first, because they need nothing that follows.
+  if (!job.flink.given())
+    say(state_of_recipes());
+  else if (check_flink_for(job) != kHeld)
+    return kUsageError;
+  const std::optional<real::KafkaInstallation> kafka = check_machine(request.real, /*with_kafka=*/true);
+  if (!kafka) return kUsageError;
+  say(escape::terminal(fmt::format("This machine can run tests, with Kafka {} and {}.", kafka->version, kafka->java)) +
+      "\n");
+  if (!job.flink.given()) check_flink_for(job);
+  const Result<void> exact = real::check_virtual_time();
+  say(exact ? "It also supports --deterministic.\n"
+            : escape::terminal("It does not support --deterministic: " + exact.error().message) + ".\n");
+  return kHeld;
+}
+
+}  // namespace
+
+ExtraCommand test_command() {
+  const auto own = std::make_shared<TestRequest>();
+  return {.name = "test",
+          .summary = "Test an existing Kafka application, unchanged, under real faults",
+          .after = "run",
+          .describe = [own](CLI::App& command, Request& request,
+                            OptionTexts& texts) { describe_test(command, *own, request, texts); },
+          .run = [own](const Request& request) { return run_test(request, *own); },
+          .check = [own](const Request& request) { return check_test(request, *own); }};
+}
+
+}  // namespace wavetank::cli

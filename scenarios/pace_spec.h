@@ -1,0 +1,29 @@
+// The section `pace`: an input of a real run that follows the faults, so that the run sends only what they need.
+#pragma once
+
+#include "wavetank/option.h"
+
+namespace wavetank::scenarios {
+
+/// The speeds are multiples of the input's own rate.
+struct PaceSpec {
+  Decimal speed = 0;        ///< 0: the input keeps its schedule, and the other members have no meaning
+  Decimal first_speed = 0;  ///< 0: `speed`
+  bool idle = false;
+  Duration from = {};
+  Duration patience = 10_s;
+  Duration commit_period = {};
+
+  bool given() const { return speed.digits > 0; }
+};
+
+/// Describes the key `time`, which applications have too.
+inline constexpr const char* kTimeKeyText =
+    "The kind of time. `auto` is wall time, except for a Flink job and an exact reproducer. `--deterministic` and "
+    "`--wall-time` take precedence.";
+inline constexpr const char* kPaceKeyText =
+    "An input that follows the faults and ends after their recovery. A search in virtual time writes it.";
+
+const OptionTable& pace_options();
+
+}  // namespace wavetank::scenarios

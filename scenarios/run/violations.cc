@@ -1,0 +1,14 @@
+// The finding is that of a Checker, with another summary.
+#include "scenarios/run/violations.h"
+
+namespace wavetank::scenarios {
+
+Finding Violations::finding(bool exercised, std::string summary) const {
+  Checker all = checker_;
+  if (exercised) all.pass();
+  Finding result = all.finding(Availability());
+  result.summary = std::move(summary);
+  return result;
+}
+
+}  // namespace wavetank::scenarios

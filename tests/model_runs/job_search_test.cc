@@ -1,0 +1,64 @@
+// A model's scenario in the tester: its protocol steps, and the trials of its search.
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <set>
+
+#include "program/model_runs/experiment.h"
+#include "real/kafka/steps.h"
+#include "systems/built_in.h"
+#include "systems/pipeline/spec.h"
+#include "tests/real/searched_job.h"
+
+namespace wavetank::real {
+namespace {
+
+scenarios::ReadResult read_job(const std::string& text) {
+  return scenarios::read_scenario_text(systems::built_in_systems(), "job.yaml", text);
+}
+
+constexpr const char* kSearchedJob = R"(version: 1
+name: orders
+system: kafka-consumer
+cluster: {workers: {count: 1}}
+job: {sources: {orders: {partitions: 4}}, sinks: {shipments: {from: orders}}}
+workload: {rate: 20/s, duration: 8s}
+real: {worker: {command: [app]}, database: {command: [db]}}
+)";
+
+SearchSubject job_subject() {
+  use_model_jobs(built_in_model_jobs());
+  return transactional_subject("-1", read_job(kSearchedJob));
+}
+
+TEST(JobSearch, each_trial_is_a_scenario_that_reads_back_and_can_run) {
+  const SearchSubject subject = job_subject();
+  for (const Trial& trial : generate_faults(subject, {.virtual_time = true}).trials) {
+    const scenarios::ReadResult read = read_job(scenarios::write_scenario(scenario_with(subject, trial, 10_s)));
+    ASSERT_EQ(scenarios::render(read.problems), "") << trial.description;
+    const scenarios::Scenario scenario = read.scenario.value_or(scenarios::Scenario());
+    EXPECT_EQ(scenarios::render(job_experiment(scenario)->problems(true)), "") << trial.description;
+  }
+}
+
+TEST(JobSearch, the_generated_input_of_a_reproducer_outlasts_its_fault) {
+  const SearchSubject subject = job_subject();
+  const scenarios::Scenario scenario =
+      scenario_with(subject, trial_named(trials_of(subject), "a worker is paused at an EndTxn"), 50_s);
+  EXPECT_GT(pipeline::workload_of(scenario).duration, scenario.faults.faults.front().trigger.since + 50_s);
+}
+
+TEST(ProtocolSteps, the_models_know_both_names_of_each_step_of_a_commit) {
+  for (const std::string_view name : {"barrier", "kafka-consumer", "kafka-streams"}) {
+    const Vocabulary& vocabulary = std::ranges::find(systems::built_in_systems(), name, &SystemKind::name)->vocabulary;
+    std::set<std::string_view> apis;
+    for (const ProtocolStep& step : protocol_steps(vocabulary)) {
+      EXPECT_TRUE(apis.insert(step.api).second) << step.request;
+      EXPECT_TRUE(step.reply.empty() || vocabulary.find_message(message_type(step.reply)) != nullptr) << step.reply;
+    }
+    for (const char* api : {"Produce", "OffsetCommit", "EndTxn"}) EXPECT_TRUE(apis.contains(api)) << name;
+  }
+}
+
+}  // namespace
+}  // namespace wavetank::real
