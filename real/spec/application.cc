@@ -32,9 +32,12 @@ Option exactly_once_option() {
 
 const OptionTable& setup_command_options() {
   using P = ProgramSpec;
-  static const OptionTable table(
-      "setup", {option("command", &P::command, "The program and its arguments. It must exit with 0.").must_be_given(),
-                option("env", &P::env, "Further environment variables, each as NAME=VALUE.")});
+  static const OptionTable table("setup",
+                                 {option("command", &P::command, "The program and its arguments. It must exit with 0.")
+                                      .with_secrets(SecretForm::kCommand)
+                                      .must_be_given(),
+                                  option("env", &P::env, "Further environment variables, each as NAME=VALUE.")
+                                      .with_secrets(SecretForm::kVariables)});
   return table;
 }
 
@@ -46,8 +49,10 @@ const OptionTable& brokers_options() {
               "Whether Kafka starts. Without it, a test needs neither Java nor a Kafka installation."),
        option("brokers", &B::brokers, "The number of brokers. Topics have up to three replicas."),
        option("addresses", &B::addresses,
-              "Further addresses of the brokers, each as HOST:PORT. `localhost:9092` and `kafka:9092` always work."),
-       option("properties", &B::properties, "Further settings of the brokers, each as KEY=VALUE.")});
+              "Further addresses of the brokers, each as HOST:PORT. `localhost:9092` and `kafka:9092` always work.")
+           .without_secrets(),
+       option("properties", &B::properties, "Further settings of the brokers, each as KEY=VALUE.")
+           .with_secrets(SecretForm::kSettings)});
   return table;
 }
 
@@ -72,16 +77,22 @@ const OptionTable& program_options() {
   using P = ProgramSpec;
   static const OptionTable table(
       "a program",
-      {option("command", &P::command, "The program and its arguments. No shell reads them.").must_be_given(),
+      {option("command", &P::command, "The program and its arguments. No shell reads them.")
+           .with_secrets(SecretForm::kCommand)
+           .must_be_given(),
        option("count", &P::count, "How many instances of the program run."),
-       option("env", &P::env, "Further environment variables, each as NAME=VALUE."),
+       option("env", &P::env, "Further environment variables, each as NAME=VALUE.")
+           .with_secrets(SecretForm::kVariables),
        option("ready", &P::ready,
-              "Text that it prints when it is ready. By default, its port or its requests show that."),
+              "Text that it prints when it is ready. By default, its port or its requests show that.")
+           .without_secrets(),
        option("port", &P::port,
               "The port on which it listens. Other nodes reach its instances there in turn, as `localhost` and by its "
               "name."),
-       option("addresses", &P::addresses, "Further addresses under which others know it, each as HOST:PORT."),
-       option("directory", &P::directory, "Its working directory, relative to the scenario's `directory`.")});
+       option("addresses", &P::addresses, "Further addresses under which others know it, each as HOST:PORT.")
+           .without_secrets(),
+       option("directory", &P::directory, "Its working directory, relative to the scenario's `directory`.")
+           .without_secrets()});
   return table;
 }
 
@@ -89,7 +100,9 @@ const OptionTable& input_options() {
   using I = InputSpec;
   static const OptionTable table(
       "an input",
-      {option("file", &I::file, "The records: lines, JSON, CSV, or the dump of a topic.").must_be_given(),
+      {option("file", &I::file, "The records: lines, JSON, CSV, or the dump of a topic.")
+           .without_secrets()
+           .must_be_given(),
        option("format", &I::format,
               "`lines` sends each line as it is. `json` is an array or pretty-printed JSON, `csv` has a header, and "
               "the others are dumps. `auto` reads lines or a plain dump of `kcat -J`, and warns of another format.")
@@ -101,26 +114,33 @@ const OptionTable& input_options() {
        option(
            "unique", &I::unique,
            "The field that makes a repeated record new: a JSON path such as `order.id`, a column's name or number, or "
-           "`kafka.key`."),
+           "`kafka.key`.")
+           .without_secrets(),
        option("key", &I::key,
-              "The field of a line that becomes its Kafka key: a JSON path, or a column's name or number."),
+              "The field of a line that becomes its Kafka key: a JSON path, or a column's name or number.")
+           .without_secrets(),
        option("event_time", &I::event_time,
-              "The field with a time that advances in each repetition, by the time that the sample spans."),
+              "The field with a time that advances in each repetition, by the time that the sample spans.")
+           .without_secrets(),
        option("keep_timestamps", &I::keep_timestamps,
               "Send the timestamps of the dump, or else of `event_time`, in place of the current time. They advance in "
               "each repetition."),
        option("schema", &I::schema,
               "The .avsc file of the topic's values, so that their fields can be named and traced. With the built-in "
-              "schema registry, JSON records are sent as Avro. A list adds the files whose types it uses."),
+              "schema registry, JSON records are sent as Avro. A list adds the files whose types it uses.")
+           .without_secrets(),
        option("http", &I::http,
               "Send each record as the body of a request to this URL of a program or a service, not to a topic. "
-              "`{FIELD}` in its path or query stands for a field of the record."),
+              "`{FIELD}` in its path or query stands for a field of the record.")
+           .with_secrets(SecretForm::kRequest),
        option("method", &I::method, "The method of those requests. A GET has no body.")
            .one_of({"POST", "PUT", "PATCH", "DELETE", "GET"}),
        option("headers", &I::http_headers,
-              "Their further headers, each as \"NAME: VALUE\". `{FIELD}` stands for a field of the record."),
+              "Their further headers, each as \"NAME: VALUE\". `{FIELD}` stands for a field of the record.")
+           .with_secrets(SecretForm::kHeaders),
        option("command", &I::command,
-              "Run this program for each record, which it reads from its standard input. Exit code 0 acknowledges it."),
+              "Run this program for each record, which it reads from its standard input. Exit code 0 acknowledges it.")
+           .with_secrets(SecretForm::kCommand),
        option("timeout", &I::timeout, "How long a request or the command may take before its outcome is unknown."),
        option("preload", &I::preload, "Send all records before those of the other inputs, as a table for a join."),
        option("duplicate", &I::duplicate,
@@ -144,44 +164,59 @@ const OptionTable& output_options() {
        option("partitions", &O::partitions,
               "Create the topic with this many partitions before the application starts. By default, it is created "
               "when the application asks for it."),
-       option("ignore", &O::ignore, "Fields that are not compared, besides timestamps and generated ids."),
+       option("ignore", &O::ignore, "Fields that are not compared, besides timestamps and generated ids.")
+           .without_secrets(),
        option("compare", &O::compare,
-              "Fields that are compared as they are, although they look like a timestamp, a generated id or a batch."),
+              "Fields that are compared as they are, although they look like a timestamp, a generated id or a batch.")
+           .without_secrets(),
        option("headers", &O::headers,
-              "The Kafka or HTTP headers that are compared, each as the field `header.NAME` in lower case."),
+              "The Kafka or HTTP headers that are compared, each as the field `header.NAME` in lower case.")
+           .without_secrets(),
        option("idempotency_key", &O::idempotency_key,
               "The header or field by which the receiver discards repetitions, or `none`. For HTTP calls, the default "
-              "is `Idempotency-Key`."),
+              "is `Idempotency-Key`.")
+           .without_secrets(),
        option("schema", &O::schema,
               "The .avsc file of the topic's values, so that Avro is compared by field. A list adds the files whose "
-              "types it uses."),
+              "types it uses.")
+           .without_secrets(),
        option("identity", &O::identity,
               "The fields that a result shares with its updates. The default is `kafka.key`, and also the window "
-              "unless `updates` is true."),
+              "unless `updates` is true.")
+           .without_secrets(),
        option("updates", &O::updates,
               "Whether only the last value of each key counts. By default, the fault-free runs show that."),
-       option("counts", &O::counts, "Fields that count input records. A loss lowers them, and a replay raises them."),
-       option("sums", &O::sums, "Fields that add up numbers that are never negative. They are judged like `counts`."),
-       option("minimums", &O::minimums, "Fields that hold a minimum. No replay changes them."),
-       option("maximums", &O::maximums, "Fields that hold a maximum. No replay changes them."),
+       option("counts", &O::counts, "Fields that count input records. A loss lowers them, and a replay raises them.")
+           .without_secrets(),
+       option("sums", &O::sums, "Fields that add up numbers that are never negative. They are judged like `counts`.")
+           .without_secrets(),
+       option("minimums", &O::minimums, "Fields that hold a minimum. No replay changes them.").without_secrets(),
+       option("maximums", &O::maximums, "Fields that hold a maximum. No replay changes them.").without_secrets(),
        option(
            "averages", &O::averages,
            "Fields that a replay can move either way, such as a mean, a median or a balance. At-least-once then allows "
-           "any value."),
+           "any value.")
+           .without_secrets(),
        option("exact", &O::exact,
-              "Other fields that no replay changes, such as a price that is computed from one record."),
+              "Other fields that no replay changes, such as a price that is computed from one record.")
+           .without_secrets(),
        option("dead_letters", &O::dead_letters,
               "The topic takes records that the application gave up on. By default, its name and content show that."),
-       option("database", &O::database, "Where a table is: a PostgreSQL URL, or a SQLite file below WAVETANK_SHARED."),
-       option("service", &O::service, "A service whose recipe reads the output."),
+       option("database", &O::database, "Where a table is: a PostgreSQL URL, or a SQLite file below WAVETANK_SHARED.")
+           .with_secrets(SecretForm::kText),
+       option("service", &O::service, "A service whose recipe reads the output.").without_secrets(),
        option("query", &O::query,
               "The table or SELECT statement in `database`, or what the recipe of `service` reads. The default is the "
-              "output's name."),
-       option("file", &O::file, "A file, a folder or a pattern below WAVETANK_SHARED, with one result on each line."),
+              "output's name.")
+           .with_secrets(SecretForm::kText),
+       option("file", &O::file, "A file, a folder or a pattern below WAVETANK_SHARED, with one result on each line.")
+           .without_secrets(),
        option("command", &O::command,
-              "A program and its arguments, which print all rows of a store. No shell reads them."),
+              "A program and its arguments, which print all rows of a store. No shell reads them.")
+           .with_secrets(SecretForm::kCommand),
        option("env", &O::env,
-              "Further environment variables of `command` or of the reading of `service`, each as NAME=VALUE."),
+              "Further environment variables of `command` or of the reading of `service`, each as NAME=VALUE.")
+           .with_secrets(SecretForm::kVariables),
        option("format", &O::format,
               "The rows of `command`, `service` or `file`. `csv` and `tsv` have a header. `auto` is `jsonl` for a "
               "command, the recipe's format for a service, and `lines` for a file.")
@@ -194,27 +229,35 @@ const OptionTable& service_options() {
   static const OptionTable table(
       "a service",
       {option("use", &S::use,
-              "In place of `command`: a built-in recipe, such as `postgresql`, or the path of a recipe's file."),
-       option("properties", &S::properties, "Settings of the recipe's product, each as KEY=VALUE."),
-       option("home", &S::home, "The folder of the installation that the recipe starts. By default, it is found."),
-       option("command", &S::command, "The program and its arguments. Under root, it runs as the user `nobody`."),
+              "In place of `command`: a built-in recipe, such as `postgresql`, or the path of a recipe's file.")
+           .with_secrets(SecretForm::kFile),
+       option("properties", &S::properties, "Settings of the recipe's product, each as KEY=VALUE.")
+           .with_secrets(SecretForm::kSettings),
+       option("home", &S::home, "The folder of the installation that the recipe starts. By default, it is found.")
+           .without_secrets(),
+       option("command", &S::command, "The program and its arguments. Under root, it runs as the user `nobody`.")
+           .with_secrets(SecretForm::kCommand),
        option("count", &S::count,
               "The members of a cluster, which start together. They are the nodes NAME-1, NAME-2 and so on."),
        option(
            "port", &S::port,
            "The port on which it listens. Other nodes also reach that one as `localhost`, and all ports by its name."),
-       option("env", &S::env, "Further environment variables, each as NAME=VALUE."),
+       option("env", &S::env, "Further environment variables, each as NAME=VALUE.")
+           .with_secrets(SecretForm::kVariables),
        option("ready", &S::ready,
-              "Text that it prints when it is ready. By default, it is ready when its port accepts."),
-       option("addresses", &S::addresses, "Further addresses under which the application knows it, each as HOST:PORT."),
+              "Text that it prints when it is ready. By default, it is ready when its port accepts.")
+           .without_secrets(),
+       option("addresses", &S::addresses, "Further addresses under which the application knows it, each as HOST:PORT.")
+           .without_secrets(),
        option("http", &S::http,
               "Wavetank's own HTTP endpoint takes the place of a command, and its calls are an output."),
        option("status", &S::status, "The status of that endpoint's replies."),
-       option("reply", &S::reply, "The body of that endpoint's replies."),
+       option("reply", &S::reply, "The body of that endpoint's replies.").with_secrets(SecretForm::kText),
        option("schema_registry", &S::schema_registry,
               "It serves Confluent's API, and its schemas decode Avro topics. Without a command, Wavetank's own "
               "registry runs."),
-       option("schemas", &S::schemas, "A file with a registry's response to `GET /schemas`, for the ids in a dump.")});
+       option("schemas", &S::schemas, "A file with a registry's response to `GET /schemas`, for the ids in a dump.")
+           .without_secrets()});
   return table;
 }
 
@@ -222,13 +265,15 @@ const OptionTable& known_failure_options() {
   using K = KnownFailureSpec;
   static const OptionTable table(
       "a known failure",
-      {option("cause", &K::cause, "The cause that a report names, such as `late-end-txn`."),
-       option("check", &K::check, "In place of `cause`, if that is unknown: the check that may be violated."),
+      {option("cause", &K::cause, "The cause that a report names, such as `late-end-txn`.").without_secrets(),
+       option("check", &K::check, "In place of `cause`, if that is unknown: the check that may be violated.")
+           .without_secrets(),
        option("fault", &K::fault,
               "With `cause`, the kind of fault under which it is accepted, such as `delay`. With `check`, one fault: "
               "its description in a search, or its `id` in a plan.")
+           .without_secrets()
            .must_be_given(),
-       option("reason", &K::reason, "Why the team accepts it. Reports print this.").must_be_given()});
+       option("reason", &K::reason, "Why the team accepts it. Reports print this.").without_secrets().must_be_given()});
   return table;
 }
 
@@ -252,13 +297,16 @@ const OptionTable& application_options() {
                              "Failures that the team accepts, by name. They are reported, and do not fail the test."),
        section("kafka", &A::kafka, brokers_options(), "The brokers."),
        option("clients", &A::clients,
-              "What the requests showed of the Kafka clients, as NAME=VALUE. It sets nothing; a run reports a change."),
+              "What the requests showed of the Kafka clients, as NAME=VALUE. It sets nothing; a run reports a change.")
+           .without_secrets(),
        option("directory", &A::directory,
-              "The working directory of the commands. The default is the scenario's folder."),
+              "The working directory of the commands. The default is the scenario's folder.")
+           .without_secrets(),
        option("time", &A::time, scenarios::kTimeKeyText).one_of({"auto", "wall", "virtual"}),
        section("pace", &A::pace, scenarios::pace_options(), scenarios::kPaceKeyText),
        option("date", &A::date,
-              "The day on which runs in virtual time begin, such as 2027-01-15. Odd seeds run four days later."),
+              "The day on which runs in virtual time begin, such as 2027-01-15. Odd seeds run four days later.")
+           .without_secrets(),
        option("ready_within", &A::ready_within, "Time that a service, and then the application, may take to start."),
        option("restart_delay", &A::restart_delay, "Time until a process that exits after a fault is started again."),
        option("settle", &A::settle, "The least time without new output after which the application is judged.")});

@@ -161,31 +161,43 @@ const OptionTable& flink_job_options() {
   using scenarios::option;
   static const OptionTable table(
       "flink",
-      {option("jar", &F::jar, "The job's jar. Like the other paths, it is relative to `directory`."),
-       option("script", &F::script, "In place of `jar`: the job's SQL script (.sql) or PyFlink file (.py)."),
+      {option("jar", &F::jar, "The job's jar. Like the other paths, it is relative to `directory`.").without_secrets(),
+       option("script", &F::script, "In place of `jar`: the job's SQL script (.sql) or PyFlink file (.py).")
+           .with_secrets(SecretForm::kFile),
        option("class", &F::main_class,
-              "The main class. The default is the deployment's, or the one in the jar's manifest."),
-       option("arguments", &F::arguments, "The job's arguments. The default is those of the deployment."),
+              "The main class. The default is the deployment's, or the one in the jar's manifest.")
+           .without_secrets(),
+       option("arguments", &F::arguments, "The job's arguments. The default is those of the deployment.")
+           .with_secrets(SecretForm::kCommand),
        option("config", &F::config,
-              "The job's config.yaml, flink-conf.yaml, FlinkDeployment, Kubernetes manifests or Compose file."),
-       option("deployment", &F::deployment, "The name of the workload or session job, if that file has several."),
-       option("properties", &F::properties, "Settings that override that file, each as KEY=VALUE."),
-       option("libraries", &F::libraries,
-              "Jars, or folders of jars, for Flink's own class path, as in its lib folder."),
+              "The job's config.yaml, flink-conf.yaml, FlinkDeployment, Kubernetes manifests or Compose file.")
+           .with_secrets(SecretForm::kFile),
+       option("deployment", &F::deployment, "The name of the workload or session job, if that file has several.")
+           .without_secrets(),
+       option("properties", &F::properties, "Settings that override that file, each as KEY=VALUE.")
+           .with_secrets(SecretForm::kSettings),
+       option("libraries", &F::libraries, "Jars, or folders of jars, for Flink's own class path, as in its lib folder.")
+           .without_secrets(),
        option("connectors", &F::connectors,
               "Connectors that `--install-flink` downloads: kafka, jdbc, avro, avro-confluent or iceberg. A script "
-              "gets those that it names."),
-       option("python", &F::python,
-              "The Python that has PyFlink. The default is the one in .venv or venv, or python3."),
+              "gets those that it names.")
+           .without_secrets(),
+       option("python", &F::python, "The Python that has PyFlink. The default is the one in .venv or venv, or python3.")
+           .without_secrets(),
        option(
            "table_properties", &F::table_properties,
-           "Options of a SQL script's tables and catalogs, each as NAME:KEY=VALUE. An empty value removes the option."),
-       option("shared_folders", &F::shared_folders, "Production's folders that all machines share, as on NFS."),
-       option("local_folders", &F::local_folders, "Production's folders that are on each machine's own disk."),
-       option("env", &F::env, "Further environment variables, each as NAME=VALUE."),
+           "Options of a SQL script's tables and catalogs, each as NAME:KEY=VALUE. An empty value removes the option.")
+           .with_secrets(SecretForm::kSettings),
+       option("shared_folders", &F::shared_folders, "Production's folders that all machines share, as on NFS.")
+           .without_secrets(),
+       option("local_folders", &F::local_folders, "Production's folders that are on each machine's own disk.")
+           .without_secrets(),
+       option("env", &F::env, "Further environment variables, each as NAME=VALUE.")
+           .with_secrets(SecretForm::kVariables),
        option("version", &F::version,
               "Flink's version, such as 1.20 or 2. The default comes from the job's files, or else FLINK_HOME, or is "
-              "the latest installed one."),
+              "the latest installed one.")
+           .without_secrets(),
        option("taskmanagers", &F::taskmanagers,
               "The number of TaskManagers. The default is one if its slots suffice, and otherwise two.")});
   return table;

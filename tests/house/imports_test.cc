@@ -56,8 +56,12 @@ const std::vector<std::pair<std::string_view, std::string_view>> kOtherNamespace
     {"cmake/standalone/", "standalone"},
     {"engine/barrier/", "engine::barrier"},
     {"engine/kafka/config.", "engine"},  // a member of every Layout
-    {"oracle/events/", "records"},
     {"import/", "imports"},
+    {"io/config/", "config"},
+    {"io/records/", "records"},
+    {"io/secrets/", "secrets"},
+    {"program/model_runs/command.", "cli"},
+    {"program/model_runs/", "real"},
     {"program/", "cli"},
     {"systems/key_tables.", "keys"},
     {"systems/keys/", "keys"},
@@ -103,6 +107,7 @@ const std::vector<std::string_view> kFloors[] = {
      "engine/barrier/control",
      "engine/barrier/roles",
      "engine/barrier/balancer"},
+    {"io", "io/records/text", "io/config/yaml", "io/secrets", "io/config", "io/records"},
     {"faults", "faults/kinds"},
     {"scenarios", "scenarios/text", "scenarios/run/world", "scenarios/run/trace", "scenarios/run", "scenarios/suite",
      "scenarios/search/generation", "scenarios/search"},
@@ -120,7 +125,6 @@ const std::vector<std::string_view> kFloors[] = {
      "real/kafka/analysis",
      "real/flink/analysis",
      "real/run",
-     "real/job",
      "real/spec",
      "real/flink",
      "real/samples",
@@ -276,7 +280,7 @@ TEST(Imports, namespaces_follow_folders) {
 
 TEST(Imports, every_folder_with_sources_has_its_floor) {
   std::vector<std::string> complaints;
-  for (const SourceFile* file : room_files({"engine", "faults", "scenarios", "reports", "real"}))
+  for (const SourceFile* file : room_files({"engine", "io", "faults", "scenarios", "reports", "real"}))
     if (!floor_of(folder_of(file->path))) complaints.push_back(at(*file, 1, "its folder is on no floor"));
   EXPECT_TRUE(complaints.empty()) << join(complaints);
 }
@@ -331,11 +335,27 @@ TEST(Imports, the_harness_includes_nothing_of_the_engine_or_of_a_system) {
       [&](const SourceFile&, const std::string& included) { return is_foreign(included) ? included : ""; });
   EXPECT_TRUE(complaints.empty()) << join(complaints);
   // Nor by way of the headers that the harness takes from other rooms.
-  for (const SourceFile* file : room_files({"oracle", "tuning", "verify"})) {
-    if (!file->path.starts_with("oracle/events/") && file->path.find("/result/") == std::string::npos) continue;
+  for (const SourceFile* file : room_files({"tuning", "verify"})) {
+    if (file->path.find("/result/") == std::string::npos) continue;
     for (const std::string& line : file->lines)
       EXPECT_FALSE(is_foreign(quoted_include(line).value_or(""))) << file->path << ": " << line;
   }
+}
+
+TEST(Imports, the_tester_and_its_tests_include_no_model) {
+  constexpr std::string_view kTester[] = {"real/",       "supervisor/",     "program/tester/",
+                                          "tests/real/", "tests/stand_in/", "tests/supervisor/"};
+  constexpr std::string_view kModels[] = {"engine/", "systems/", "oracle/", "tuning/",
+                                          "import/", "verify/",  "program/"};
+  const auto is_below = [](std::string_view path, const auto& folders) {
+    return std::ranges::any_of(folders, [&](std::string_view folder) { return path.starts_with(folder); });
+  };
+  const std::vector<std::string> complaints =
+      complaints_about_includes(cpp_files(), [&](const SourceFile& file, const std::string& included) {
+        return is_below(file.path, kTester) && is_below(included, kModels) && !is_below(included, kTester) ? included
+                                                                                                           : "";
+      });
+  EXPECT_TRUE(complaints.empty()) << join(complaints);
 }
 
 TEST(Imports, slow_headers_stay_out_of_headers) {
