@@ -7,7 +7,6 @@ namespace wavetank::config {
 namespace {
 
 void merge_template(Node& into, const Node& from, bool by_name) {
-  using Node;
   if (from.kind == Node::Kind::kNull) return;
   if (into.kind != from.kind || from.kind == Node::Kind::kScalar) {
     into = from;

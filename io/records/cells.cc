@@ -62,7 +62,6 @@ bool is_plain_number(std::string_view text) {
 }
 
 std::string_view special_number(std::string_view text) {
-  using equal_ignoring_case;
   const bool negative = take_one_of(text, "-");
   if (equal_ignoring_case(text, "nan")) return "NaN";
   if (equal_ignoring_case(text, "inf") || equal_ignoring_case(text, "infinity"))
@@ -89,7 +88,6 @@ std::string distant_time(std::string_view text, DateOrder order) {
 }
 
 bool is_date(std::string_view text) {
-  using DateOrder;
   const auto valid = [&](DateOrder order) {
     const Date::Status status = parse_date(text, order, true).status;
     return status == Date::Status::kValid || status == Date::Status::kOutOfRange;
