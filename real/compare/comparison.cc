@@ -332,6 +332,13 @@ class Comparer {
     return deviation == Deviation::kLower ? result_.lower : result_.impossible;
   }
 
+  ResultDifference difference_in(const Row& wanted, const Row& found, const std::string& text) const {
+    return {fmt::format("{}: {}", fields_text(contract_.identity_of(wanted.fields)), text),
+            wanted.fields,
+            wanted.record,
+            {found.record}};
+  }
+
   void add_difference(const Row& wanted, const Row& found) {
     Fields names = wanted.fields;
     names.insert(found.fields.begin(), found.fields.end());
@@ -341,10 +348,15 @@ class Comparer {
       const FieldValue* const is = found.fields.contains(name) ? &found.fields.at(name) : nullptr;
       const FieldValue* const should = wanted.fields.contains(name) ? &value : nullptr;
       if (is != nullptr && should != nullptr && *is == *should) continue;
-      if (is != nullptr && should != nullptr && contract_.computed.contains(column_of(name)) &&
-          differs_by_rounding(*is, *should))
-        continue;
-      parts.push_back(fmt::format("{} {}, expected {}", name, shown_value(is, should), shown_value(should, is)));
+      const std::string part =
+          fmt::format("{} {}, expected {}", name, shown_value(is, should), shown_value(should, is));
+      if (is != nullptr && should != nullptr && contract_.computed.contains(column_of(name))) {
+        const records::NumberComparison numbers = compare_as_numbers(*is, *should);
+        if (numbers.match == records::NumberComparison::Match::kUnknown)
+          result_.rounded.push_back(difference_in(wanted, found, part));
+        if (numbers.match != records::NumberComparison::Match::kDifferent) continue;
+      }
+      parts.push_back(part);
       Deviation& known = deviations[column_of(name)];
       known = std::max(known, deviation_of(contract_, column_of(name), is, should));
     }
@@ -354,11 +366,7 @@ class Comparer {
     const Deviation worst = deviation_of_result(contract_, deviations);
     for (const auto& [column, deviation] : deviations)
       if (worst == Deviation::kUnexplained && deviation == worst) result_.changed_fields.insert(column);
-    Differences& kind = differences_of(worst);
-    kind.push_back({fmt::format("{}: {}", fields_text(contract_.identity_of(wanted.fields)), fmt::join(parts, "; ")),
-                    wanted.fields,
-                    wanted.record,
-                    {found.record}});
+    differences_of(worst).push_back(difference_in(wanted, found, fmt::to_string(fmt::join(parts, "; "))));
   }
 
   const OutputContract& contract_;

@@ -45,6 +45,7 @@ struct OutputComparison {
   Differences renumbered;  ///< right except for `numbering`
   Differences regrouped;   ///< records whose results belong together in another way without faults
   Differences outweighed;  ///< sums that are higher, but have skipped an addend
+  Differences rounded;     ///< right if their numbers are doubles, and wrong if they are decimals
   size_t copies = 0;       ///< of `duplicated`, those that are equal to an expected result
   bool untraced_loss = false;        ///< no field names the input of a lost result
   std::vector<size_t> lost_inputs;   ///< as far as the lost results name them

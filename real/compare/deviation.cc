@@ -2,14 +2,9 @@
 #include "real/compare/deviation.h"
 
 #include <algorithm>
-#include <cmath>
 
 namespace wavetank::real {
 namespace {
-
-/// Floating-point addition in another order changes a sum by about 1e-16 of its size for each addend. A cent is
-/// more than this share of any sum below 1e11.
-constexpr long double kRoundingShare = 1e-13L;
 
 Deviation deviation_of_number(const OutputContract& contract, ColumnTerm term, bool is_lower) {
   // With state that survives a crash, a replayed result can already have the extreme of later input.
@@ -24,12 +19,11 @@ Deviation deviation_of_number(const OutputContract& contract, ColumnTerm term, b
 
 }  // namespace
 
-bool differs_by_rounding(const FieldValue& found, const FieldValue& expected) {
-  const std::optional<long double> is = number_in(found.text);
-  const std::optional<long double> should = number_in(expected.text);
-  if (!is || !should || found.type != expected.type || *is == *should) return false;
-  const bool whole = *is == std::floor(*is) && *should == std::floor(*should);
-  return !whole && std::abs(*is - *should) <= kRoundingShare * std::abs(*should);
+records::NumberComparison compare_as_numbers(const FieldValue& found, const FieldValue& expected) {
+  const std::optional<records::Digits> is = records::Digits::of(found.text);
+  const std::optional<records::Digits> should = records::Digits::of(expected.text);
+  if (!is || !should || found.type != expected.type) return {records::NumberComparison::Match::kDifferent};
+  return records::compare_numbers(*is, *should, {});
 }
 
 Deviation deviation_of(const OutputContract& contract, const std::string& column, const FieldValue* found,

@@ -4,6 +4,7 @@
 #include <map>
 #include <string>
 
+#include "io/records/numbers.h"
 #include "real/compare/contract.h"
 
 namespace wavetank::real {
@@ -17,8 +18,9 @@ enum class Deviation : uint8_t {
   kLower,        ///< a count, a sum or a maximum lacks input
 };
 
-/// As two floating-point sums of the same numbers in another order do. That is no difference.
-bool differs_by_rounding(const FieldValue& found, const FieldValue& expected);
+/// By the rule of `wavetank verify`, which accepts the rounding of two floating-point sums in another order. Values
+/// that are no numbers are different.
+records::NumberComparison compare_as_numbers(const FieldValue& found, const FieldValue& expected);
 
 /// `found` and `expected` differ. Null stands for a missing field.
 Deviation deviation_of(const OutputContract& contract, const std::string& column, const FieldValue* found,

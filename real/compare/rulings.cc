@@ -133,6 +133,9 @@ std::vector<Ruling> guess_rulings(const JudgedOutput& output, const OutputCompar
        fmt::format("but without faults there is one list for each `{}`. If a list is one result, set `compare: [{}]`; "
                    "if each item counts by itself, set `updates: false`",
                    reference.contract.grouped_by, list.empty() ? std::string(kValueField) : list)},
+      {&found.rounded, "different in the last digits", Ruling::Weight::kDoubt,
+       "which is a rounding error if the application computes with doubles, and a mistake if it uses decimals. Round "
+       "the number before it is written, or list its field under `ignore`"},
       {&found.outweighed, "with a skipped step", Ruling::Weight::kDoubt,
        "so a replay may have outweighed a loss. If only the last value counts, set " +
            reference.contract.updates_setting()}};

@@ -108,6 +108,16 @@ class ContractTest(RecordCase):
         self.judge(PASSED, right, by_product(lambda cents: sum(cents) / 100 * (1 + 4e-16)), output=EXACTLY_ONCE)
         self.judge(FAILED, right, by_product(lambda cents: sum(cents) / 100 + 0.01), output=EXACTLY_ONCE)
 
+    def test_the_rounding_of_addends_that_cancel_is_no_difference(self):
+        def balances(value):
+            return [(product, {"product": product, "x": value if product == "tea" else 7.25 + i})
+                    for i, product in enumerate(PRODUCTS)]
+        for right, reordered in (((10000.1 + 0.2) - 10000, (10000.1 - 10000) + 0.2),
+                                 ((0.1 + 0.2) - 0.3, 0.1 + (0.2 - 0.3))):
+            self.judge(PASSED, balances(right), balances(reordered), output=EXACTLY_ONCE)
+            self.judge(FAILED, balances(right), balances(reordered + 0.01), output=EXACTLY_ONCE)
+        self.judge(INCONCLUSIVE, balances(1000000000000.08), balances(1000000000000.0801), output=EXACTLY_ONCE)
+
     def test_a_number_that_merely_rises_beside_a_count_may_belong_to_each_event(self):
         events = [(key, {**value, "invoice": 5000 + 3 * i}) for i, (key, value) in enumerate(running(len))]
         self.judge(INCONCLUSIVE, events, events[1:])
