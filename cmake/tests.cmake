@@ -29,7 +29,7 @@ endfunction()
 
 wavetank_tests(house USES env)
 wavetank_tests(env USES env)
-wavetank_tests(io USES io)
+wavetank_tests(io USES io io_secrets)
 wavetank_tests(records USES io_records)
 wavetank_tests(sim USES sim)
 wavetank_tests(faults USES faults engine)

@@ -3,6 +3,7 @@
 
 #include "import/flink/configuration.h"
 #include "import/flink/flink_text.h"
+#include "io/secrets/names.h"
 
 namespace wavetank::imports {
 namespace {
@@ -21,7 +22,7 @@ config::Json redact_response(const config::Json& response, const std::vector<std
                            response["execution-config"]["user-config"].has(field);
     if (text.empty()) return text;
     if (option ? !Configuration::reads_value_of(parent["key"].text())
-               : trace || parameter || secrets::is_sensitive_name(field))
+               : trace || parameter || (field != "key" && secrets::may_precede_secret(field)))
       return std::string(secrets::kRedacted);
     // An error body can hold a stack trace after its first line. Plans escape quotes as HTML.
     std::string kept = secrets::redact(field == "errors"        ? text.substr(0, text.find('\n'))

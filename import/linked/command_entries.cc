@@ -7,6 +7,7 @@
 
 #include "env/text.h"
 #include "import/linked/key_secrecy.h"
+#include "io/secrets/names.h"
 
 namespace wavetank::imports {
 namespace {
@@ -34,7 +35,7 @@ class CommandSplitter {
       } else if (word.starts_with("--") && mentions(word, "=")) {
         add_flag(word.substr(0, word.find('=')), word.substr(word.find('=') + 1));
       } else if (word.starts_with("--") || (word.size() == 2 && word.starts_with('-'))) {
-        const bool has_value = has_next && (!words[i + 1].starts_with('-') || is_secret_name(word));
+        const bool has_value = has_next && (!words[i + 1].starts_with('-') || secrets::may_be_secret_setting(word));
         add_flag(word, has_value ? words[++i] : "true");
       } else {
         add(FileEntry::Role::kOpaque, std::to_string(++positionals_), "", word);

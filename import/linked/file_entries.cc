@@ -18,6 +18,7 @@
 #include "import/systems/flink_files.h"
 #include "io/config/remaining.h"
 #include "io/config/sql_script.h"
+#include "io/secrets/names.h"
 
 namespace wavetank::imports {
 namespace {
@@ -84,7 +85,7 @@ class EntryReader {
     if (role != EntryRole::kOpaque && holds_jvm_options(own)) entry.context = FileEntry::Context::kJvm;
     const std::string letters = letters_of(own);
     const bool has_options = mentions_any(letters, {"opts", "options", "args"}) && entry.value.starts_with('-');
-    if (has_options && role != EntryRole::kSecret && !is_secret_name(own))
+    if (has_options && role != EntryRole::kSecret && !secrets::may_be_secret_setting(own))
       add_command(entry, config::split_arguments(replaced(entry.value, "\n", " ")));
     else
       entries.push_back(std::move(entry));

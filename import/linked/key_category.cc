@@ -14,6 +14,7 @@
 #include "import/linked/chosen_names.h"
 #include "import/linked/key_secrecy.h"
 #include "io/config/remaining.h"
+#include "io/secrets/names.h"
 
 namespace wavetank::imports {
 namespace {
@@ -245,7 +246,8 @@ KeyCategory category_of_entry(const FileEntry& entry, std::string_view importer)
   const std::string name =
       entry.role == Role::kField && entry.own == "value" ? entry.name : without_chosen_name(entry.own);
   if (entry.role == Role::kQuery) return kQueryCategory;
-  if (entry.role == Role::kSecret || (is_secret_name(name) && !is_reference && !is_switch)) return kCredentialCategory;
+  if (entry.role == Role::kSecret || (secrets::may_be_secret_setting(name) && !is_reference && !is_switch))
+    return kCredentialCategory;
   if (entry.role == Role::kLogging) return kLoggingCategory;
   if (entry.role == Role::kOpaque || (entry.role == Role::kField && !is_known_resource(entry.resource)))
     return kApplicationCategory;

@@ -15,10 +15,6 @@
 namespace wavetank::imports {
 namespace {
 
-constexpr std::string_view kSecretWords =
-    "pass pwd pw pin creds auth authorization private salt signature sas dsn webhook license headers user users "
-    "username "
-    "userinfo cookie bearer otp seed hmac";
 /// The last words of the names whose values describe a deployment.
 constexpr std::string_view kDescriptiveWords =
     "level loglevel topic topics name namespace region zone version format mode type strategy policy host port ports "
@@ -106,18 +102,6 @@ std::string without_tokens(std::string value) {
 }
 
 }  // namespace
-
-bool is_secret_name(std::string_view name) {
-  const std::string letters = letters_of(name);
-  if (mentions_any(letters, {"passw", "passphrase", "secret", "token", "credential", "jaas", "apikey", "accesskey",
-                             "connectionstring"}))
-    return true;
-  // The key of a record is no secret.
-  const bool of_records = mentions_any(letters, {"serializer", "serde", "converter", "format", "fields", "subject"});
-  return std::ranges::any_of(config::words_in_name(name), [&](const std::string& word) {
-    return is_among(word, kSecretWords) || (is_among(word, "key keys") && !of_records);
-  });
-}
 
 RecordedValue recorded_value(const std::string& name, const std::string& value, Disclosure disclosure) {
   if (disclosure == Disclosure::kSecret) return {std::string(secrets::kRedacted), "", true};

@@ -14,9 +14,6 @@ enum class Disclosure : uint8_t {
   kSecret,   ///< nothing is derived from the value, because a hash would reveal a weak password
 };
 
-/// Whether the name has a word such as "password", "token" or "key".
-bool is_secret_name(std::string_view name);
-
 struct RecordedValue {
   std::string shown;
   std::string normalized;  ///< equal for "8g" and "8192m", and for values that differ only in a secret

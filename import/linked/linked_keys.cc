@@ -14,6 +14,7 @@
 #include "import/linked/key_category.h"
 #include "import/linked/key_secrecy.h"
 #include "io/config/remaining.h"
+#include "io/secrets/names.h"
 
 namespace wavetank::imports {
 namespace {
@@ -132,7 +133,8 @@ Disclosure disclosure_of(const JudgedEntry& judged) {
   if (judged.category == kQueryCategory) return Disclosure::kQuery;
   // In a variable, a word such as "token" can belong to the chosen name or to the setting.
   const std::string& own = judged.entry.own;
-  const bool may_be_secret = !mentions(own, ".") && without_chosen_name(own) != own && is_secret_name(own);
+  const bool may_be_secret =
+      !mentions(own, ".") && without_chosen_name(own) != own && secrets::may_be_secret_setting(own);
   return judged.category.is_public && !may_be_secret ? Disclosure::kSetting : Disclosure::kUnknown;
 }
 

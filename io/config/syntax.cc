@@ -84,9 +84,9 @@ std::vector<TextFile> split_documents(const TextFile& file, std::string_view sep
   return parts;
 }
 
-std::vector<Property> parse_java_properties(const TextFile& file) {
-  std::vector<Property> properties;
-  const std::vector<std::string> lines = lines_of(file.text);
+std::vector<PropertyLine> property_lines(std::string_view text) {
+  std::vector<PropertyLine> entries;
+  const std::vector<std::string> lines = lines_of(replaced(std::string(text), "\r\n", "\n"));
   for (size_t i = 0; i < lines.size(); ++i) {
     std::string line = stripped(lines[i]);
     if (line.empty() || line.front() == '#' || line.front() == '!') continue;
@@ -98,9 +98,16 @@ std::vector<Property> parse_java_properties(const TextFile& file) {
     size_t end = 0;
     while (end < line.size() && !mentions("=: \t\f", line.substr(end, 1))) end += line[end] == '\\' ? 2 : 1;
     std::string value = stripped(line.substr(std::min(end, line.size())));
-    if (value.starts_with('=') || value.starts_with(':')) value.erase(0, 1);
-    properties.push_back({unescaped(line.substr(0, end)), stripped(unescaped(value)), file.place(first)});
+    const bool has_separator = value.starts_with('=') || value.starts_with(':');
+    entries.push_back({first, line.substr(0, end), stripped(value.substr(has_separator ? 1 : 0)), has_separator});
   }
+  return entries;
+}
+
+std::vector<Property> parse_java_properties(const TextFile& file) {
+  std::vector<Property> properties;
+  for (const PropertyLine& line : property_lines(file.text))
+    properties.push_back({unescaped(line.key), stripped(unescaped(line.value)), file.place(line.number)});
   return properties;
 }
 

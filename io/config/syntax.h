@@ -30,6 +30,14 @@ Result<TextFile> read_text_file(const std::string& path);
 /// The parts between lines of `---`, or of `#---` as in Spring's properties.
 std::vector<TextFile> split_documents(const TextFile& file, std::string_view separator);
 
+struct PropertyLine {
+  int number = 0;
+  std::string key;
+  std::string value;
+  bool has_separator = false;  ///< `=` or `:`, in place of which Java also accepts a blank
+};
+/// The entries of a properties file with their escapes, which the files of librdkafka do not have.
+std::vector<PropertyLine> property_lines(std::string_view text);
 /// As java.util.Properties reads them, in the order of the file.
 std::vector<Property> parse_java_properties(const TextFile& file);
 

@@ -1,4 +1,4 @@
-// Java's properties syntax, and the translation of its JAAS and PEM settings.
+// The translation of Java's JAAS and PEM settings.
 #include "io/records/kafka_properties.h"
 
 #include <fmt/format.h>
@@ -7,7 +7,9 @@
 #include <optional>
 
 #include "env/text.h"
+#include "io/config/syntax.h"
 #include "io/records/text/text.h"
+#include "io/secrets/names.h"
 
 namespace wavetank::records {
 namespace {
@@ -27,24 +29,11 @@ std::string without_escapes(std::string_view text) {
 
 Result<Settings> parse_lines(std::string_view text) {
   Settings settings;
-  std::string entry;
-  for (uint64_t number = 1; !text.empty(); ++number) {
-    std::string_view line = text.substr(0, text.find('\n'));
-    text.remove_prefix(std::min(text.size(), line.size() + 1));
-    line = strip(line.substr(0, line.find('\r')));
-    if (entry.empty() && (line.empty() || line.front() == '#' || line.front() == '!')) continue;
-    const bool continued = (line.size() - (line.find_last_not_of('\\') + 1)) % 2 == 1 && !text.empty();
-    entry += line.substr(0, line.size() - (continued ? 1 : 0));
-    if (continued) continue;
-    const size_t equals = entry.find_first_of("=:");
-    if (equals == std::string::npos) return invalid(fmt::format("line {} is not NAME=VALUE", number));
-    const std::string_view whole = entry;
-    const std::string name(strip(whole.substr(0, equals)));
-    const std::string_view value = strip(whole.substr(equals + 1));
+  for (const config::PropertyLine& line : config::property_lines(text)) {
+    if (!line.has_separator) return invalid(fmt::format("line {} is not NAME=VALUE", line.number));
     // librdkafka's own files have no escapes, and only Java has these settings.
-    const bool java = name == "sasl.jaas.config" || name.find("store.") != std::string::npos;
-    settings[name] = java ? without_escapes(value) : std::string(value);
-    entry.clear();
+    const bool java = line.key == "sasl.jaas.config" || mentions(line.key, "store.");
+    settings[line.key] = java ? without_escapes(line.value) : line.value;
   }
   return settings;
 }
@@ -108,10 +97,6 @@ bool is_for_connecting(std::string_view name) {
   return std::ranges::any_of(kPrefixes, [&](std::string_view prefix) { return name.starts_with(prefix); });
 }
 
-bool is_secret(std::string_view name) {
-  return mentions_any(name, {"password", "secret", "username", "key.pem", "config", "token"});
-}
-
 }  // namespace
 
 std::string KafkaProperties::scrubbed(std::string text) const {
@@ -125,7 +110,9 @@ Result<KafkaProperties> parse_kafka_properties(std::string_view text) {
   if (const Result<void> translated = translate_java(*settings); !translated) return tl::unexpected(translated.error());
   KafkaProperties properties;
   for (const auto& [name, value] : *settings) {
-    if (is_secret(name) && !value.empty()) properties.secrets.push_back(value);
+    // An error about a file must still name it.
+    if (secrets::may_be_secret_setting(name) && !name.ends_with(".location") && !value.empty())
+      properties.secrets.push_back(value);
     if (is_for_connecting(name)) properties.settings[name] = value;
   }
   // A user name may be a part of the password.

@@ -1,39 +1,12 @@
 // Where the end of a value is uncertain, the longer one is taken.
 #include "io/secrets/credentials.h"
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include <algorithm>
-#include <cctype>
 
 #include "env/text.h"
 
 namespace wavetank::secrets {
 namespace {
-
-constexpr std::string_view kCredentialEndings[] = {
-    "password",      "passwd",      "passphrase", "secret",     "token",      "credential",
-    "credentials",   "apikey",      "accesskey",  "privatekey", "secretkey",  "accountkey",
-    "encryptionkey", "signingkey",  "licensekey", "masterkey",  "jaasconfig", "userinfo",
-    "authorization", "requirepass", "storepass",  "keypass"};
-/// These count only as the last word, so that `bypass` and `oauth` are no credentials.
-constexpr std::string_view kCredentialWords[] = {"pass", "pwd", "pw", "auth"};
-constexpr std::string_view kSuspectWords = "bearer cookie dsn hmac jwt salt sas sig signature";
-/// An option such as `--stripe-key` is a credential, unless it names a part of the data.
-constexpr std::string_view kDataKeys[] = {"partition", "message", "record",      "routing", "primary", "sort",  "group",
-                                          "join",      "shard",   "idempotency", "id",      "print",   "parse", "by"};
-
-bool names_key_option(std::string_view name) {
-  constexpr std::string_view kEnding = "-key";
-  if (!name.starts_with("--") || !name.ends_with(kEnding) || name == "--key") return false;
-  name.remove_suffix(kEnding.size());
-  return std::ranges::count(kDataKeys, name.substr(name.rfind('-') + 1)) == 0;
-}
-
-bool is_option_character(char c) {
-  return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '-' || c == '_' || c == '.';
-}
 
 /// `begin` is after "://". The size is 0 if the URL has no password.
 SecretPart password_of_url(std::string_view text, size_t begin) {
@@ -95,37 +68,6 @@ SecretPart password_of_statement(std::string_view text, size_t begin, size_t end
 }
 
 }  // namespace
-
-bool names_credential(std::string_view name) {
-  if (!std::ranges::all_of(name, is_option_character) || name.starts_with("--no-")) return false;
-  const std::vector<std::string> words = words_of_name(name);
-  const std::string letters = fmt::to_string(fmt::join(words, ""));
-  return names_key_option(name) ||
-         std::ranges::any_of(kCredentialEndings, [&](std::string_view ending) { return letters.ends_with(ending); }) ||
-         (!words.empty() && std::ranges::count(kCredentialWords, words.back()) > 0);
-}
-
-bool suggests_credential(std::string_view name) {
-  const std::vector<std::string> words = words_of_name(name);
-  for (size_t i = 0; i < words.size(); ++i) {
-    const bool of_data = i > 0 && std::ranges::count(kDataKeys, words[i - 1]) != 0;
-    if (names_credential(words[i]) || is_among(words[i], kSuspectWords) || (words[i] == "key" && !of_data)) return true;
-  }
-  return names_credential(name);
-}
-
-std::vector<std::string> words_of_name(std::string_view name) {
-  std::vector<std::string> words;
-  unsigned char previous = ' ';
-  for (const unsigned char c : name) {
-    if (std::isalpha(c) != 0) {
-      if (std::isalpha(previous) == 0 || (std::islower(previous) != 0 && std::isupper(c) != 0)) words.emplace_back();
-      words.back() += static_cast<char>(std::tolower(c));
-    }
-    previous = c;
-  }
-  return words;
-}
 
 std::vector<SecretPart> credentials_in(std::string_view text) {
   std::vector<SecretPart> parts;

@@ -5,6 +5,7 @@
 #include <cctype>
 
 #include "env/text.h"
+#include "io/secrets/names.h"
 
 namespace wavetank::secrets {
 namespace {
@@ -65,7 +66,8 @@ bool introduces_secret(std::string_view text) {
   if (text.back() == ' ' && (!name.starts_with('-') || !text.substr(0, text.size() - 1).ends_with(name))) return false;
   // As in `AccountKey=` or `?pass=`. In JSON, a member called "key" holds the name of an option.
   const std::string lower = lower_case(name);
-  return is_sensitive_name(name) || (text.back() == '=' && (lower.ends_with("key") || lower.ends_with("pass")));
+  if (text.back() == '=' && (lower.ends_with("key") || lower.ends_with("pass"))) return true;
+  return lower != "key" && may_precede_secret(name);
 }
 
 /// Removes the string literals from calls of SQL functions that take a key, such as AES_DECRYPT(x, 'key').
@@ -89,12 +91,6 @@ std::string without_key_literals(std::string_view text) {
 }
 
 }  // namespace
-
-bool is_sensitive_name(std::string_view name) {
-  return mentions_any(lower_case(name),
-                      {"passw", "pwd", "passphrase", "secret", "token", "credential", "auth", "jaas", "apikey",
-                       "api-key", "api_key", "access", "sig", "private", "headers", ".key", "-key", "user-info"});
-}
 
 std::string redact(std::string_view text) {
   std::string out;

@@ -13,6 +13,4 @@ inline constexpr std::string_view kRedacted = "******";
 /// and the string literals in SQL calls that encrypt or decrypt.
 std::string redact(std::string_view text);
 
-bool is_sensitive_name(std::string_view name);
-
 }  // namespace wavetank::secrets
