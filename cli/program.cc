@@ -19,6 +19,7 @@
 #include "env/escape.h"
 #include "env/program_name.h"
 #include "io/output_file.h"
+#include "scenarios/text/secret_keys.h"
 
 namespace wavetank::cli {
 namespace {
@@ -97,7 +98,10 @@ int with_output_checked(int code) {
 
 }  // namespace
 
-void use_program(const Program& program) { current_program = &program; }
+void use_program(const Program& program) {
+  current_program = &program;
+  scenarios::hide_secrets_of(program.systems);
+}
 
 const Program& program() {
   CHECK(current_program != nullptr, "no program is in use");

@@ -109,6 +109,11 @@ constexpr std::string_view kKafkaFrameworkNamespaces =
 /// The frameworks' other settings, which count if their names have a word of fault tolerance.
 constexpr std::string_view kFrameworkNamespaces = "spring quarkus micronaut server mp smallrye";
 
+/// These options of an engine set the application's own variables, parameters and arguments.
+constexpr std::string_view kApplicationOptions =
+    "containerized.*.env pipeline.global.job.parameters internal.application.program.args spark.executor.env "
+    "spark.*.driver.env spark.yarn.app.master.env";
+
 /// Of `flink run`, `spark-submit`, `celery worker` and the JVM.
 constexpr std::string_view kEngineFlags =
     "allow.non.restored.state autoscale claim.mode concurrency deploy.mode from.savepoint master max.memory.per.child "
@@ -198,9 +203,7 @@ KeyCategory category_of_setting(const FileEntry& entry, std::string_view importe
     if (words.ends_with("image") || words.ends_with("image.ref")) return kImageCategory;
     return kDeploymentCategory;
   }
-  // These options set environment variables of the application.
-  if (is_in_namespace("containerized.*.env spark.executor.env spark.*.driver.env spark.yarn.app.master.env", words))
-    return kApplicationCategory;
+  if (is_in_namespace(kApplicationOptions, words)) return kApplicationCategory;
   for (const EngineNamespaces& engine : kEngineNamespaces)
     if (engine.importer == importer &&
         (is_in_namespace(engine.variables, words) || (is_option && is_in_namespace(engine.options, words))))

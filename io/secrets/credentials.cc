@@ -4,9 +4,18 @@
 #include <algorithm>
 
 #include "env/text.h"
+#include "io/secrets/setting_secrets.h"
 
 namespace wavetank::secrets {
 namespace {
+
+/// A login without a password is a token, unless it looks like a user's name. Azure has the container there.
+bool is_token_login(std::string_view scheme, std::string_view login) {
+  const auto has_scheme = [&](std::string_view each) { return scheme.ends_with(each); };
+  constexpr std::string_view kAzure[] = {"abfs://", "abfss://", "wasb://", "wasbs://"};
+  return has_scheme("https://") ||
+         !(is_plain_word(login) || login.starts_with('$') || std::ranges::any_of(kAzure, has_scheme));
+}
 
 /// `begin` is after "://". The size is 0 if the URL has no password.
 SecretPart password_of_url(std::string_view text, size_t begin) {
@@ -14,7 +23,7 @@ SecretPart password_of_url(std::string_view text, size_t begin) {
   url = url.substr(0, url.find("://"));
   const size_t colon = url.find_first_of(":/");
   const size_t at = url.rfind('@', url.find('?', url.find('@')));
-  if (at < colon && text.substr(0, begin).ends_with("https://")) return {begin, at, "token"};
+  if (at < colon && is_token_login(text.substr(0, begin), url.substr(0, at))) return {begin, at, "token"};
   if (at == std::string_view::npos || colon > at || url[colon] != ':') return {};
   // In HOST:PORT/db?user=a@b, the @ belongs to a parameter.
   const size_t port_end = url.find_first_not_of("0123456789", colon + 1);

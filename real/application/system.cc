@@ -27,6 +27,7 @@
 #include "scenarios/text/override.h"
 #include "scenarios/text/reading.h"
 #include "scenarios/text/review.h"
+#include "scenarios/text/secret_keys.h"
 #include "scenarios/text/syntax_extension.h"
 #include "scenarios/text/yaml_text.h"
 #include "scenarios/text/yaml_writer.h"
@@ -295,7 +296,10 @@ SystemKind make_application_kind() {
 }  // namespace
 
 const SystemKind& application_kind() {
-  static const SystemKind kKind = make_application_kind();
+  static const SystemKind kKind = [] {
+    scenarios::hide_secrets_of({&kKind, 1});
+    return make_application_kind();
+  }();
   return kKind;
 }
 

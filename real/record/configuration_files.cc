@@ -81,7 +81,7 @@ void add_secrets_of_script(const std::string& text, std::vector<secrets::Secret>
     parts.insert(parts.end(), placed.begin(), placed.end());
     for (const secrets::SecretPart& part : parts)
       if (const std::string value = line.substr(part.begin, part.size); !mentions_any(value, {"$", "`"}))
-        secrets.push_back({value, part.secrecy});
+        secrets.push_back({value.substr(0, value.find_last_not_of(';') + 1), part.secrecy});
   }
 }
 
@@ -93,6 +93,32 @@ void add_secrets_of_sql(const std::string& text, std::vector<secrets::Secret>& s
       for (secrets::Secret& secret :
            secrets::secrets_of_configuration("", fmt::format("{}={}", parts[i], parts[i + 2])))
         if (secret.secrecy == secrets::Secrecy::kCredential) secrets.push_back(std::move(secret));
+  // As in `SET shop.password=VALUE;`, or in a URL.
+  for (const secrets::SecretPart& part : secrets::credentials_in(text))
+    if (const std::string value = text.substr(part.begin, part.size); !mentions(value, "$"))
+      secrets.push_back({value.substr(0, value.find_last_not_of(';') + 1)});
+}
+
+/// Its lists are settings, and its other texts are scripts. The words that show a product to be ready stay in its log.
+void add_secrets_of_recipe(const scenarios::Node& node, bool in_list, std::vector<secrets::Secret>& found) {
+  for (const scenarios::Node::Entry& entry : node.entries) add_secrets_of_recipe(entry.value, false, found);
+  for (const scenarios::Node& item : node.items) add_secrets_of_recipe(item, true, found);
+  if (in_list && mentions(node.text, "="))
+    std::ranges::move(secrets::secrets_of_configuration("", node.text), std::back_inserter(found));
+  else
+    add_secrets_of_script(node.text, found);
+}
+
+/// `file` is the value of a key of the form SecretForm::kFile.
+void add_secrets_of_file(const std::string& key, const std::filesystem::path& file,
+                         std::vector<secrets::Secret>& found) {
+  const std::string text = small_text_file(file);
+  if (key.ends_with(".use"))
+    add_secrets_of_recipe(scenarios::parse_document(file, text).root, false, found);
+  else if (file.extension() == ".sql" || key.ends_with(".sql"))
+    add_secrets_of_sql(text, found);
+  else if (file.extension() != ".py")
+    std::ranges::move(secrets::secrets_of_configuration(file, text), std::back_inserter(found));
 }
 
 }  // namespace
@@ -102,18 +128,14 @@ std::vector<secrets::Secret> secrets_of_configuration_files(const scenarios::Sce
   const SecretFiles folders = working_folders(scenario, root);
   SecretFiles configurations;
   for (const scenarios::LinkedKey& key : scenario.linked_keys) configurations.insert(key.file);
-  for (const scenarios::Node::Entry& section : root.entries)
-    if (const scenarios::Node* const config = section.value.find("config"))
-      for (const std::filesystem::path& folder : folders) configurations.insert(folder / config->text);
   SecretFiles named;
-  for (const scenarios::SecretValue& value : scenarios::possible_secret_values_in(root))
-    add_files_named_in(value.node->text, folders, named);
   std::vector<secrets::Secret> secrets;
-  for (const scenarios::Node::Entry& section : root.entries)
-    if (const scenarios::Node* const script = section.value.find("script");
-        script != nullptr && script->text.ends_with(".sql"))
+  for (const scenarios::SecretValue& value : scenarios::possible_secret_values_in(root))
+    if (value.form != SecretForm::kFile)
+      add_files_named_in(value.node->text, folders, named);
+    else
       for (const std::filesystem::path& folder : folders)
-        add_secrets_of_sql(small_text_file(folder / script->text), secrets);
+        add_secrets_of_file(value.key, folder / value.node->text, secrets);
   for (const std::filesystem::path& file : SecretFiles(named)) {
     const std::string text = small_text_file(file);
     if (!is_shell_script(file, text)) continue;

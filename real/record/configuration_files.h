@@ -9,8 +9,9 @@
 
 namespace wavetank::real {
 
-/// Of a job's `config`, the files of `settings_from`, and the configuration files and shell scripts that a command or
-/// an `env` names. `root` is the scenario as write_scenario() writes it. A file that cannot be read has none.
+/// Of the files that a key names, those of `settings_from`, and the configuration files and shell scripts that a
+/// command or an `env` names. `root` is the scenario as write_scenario() writes it. A file that cannot be read has
+/// none.
 std::vector<secrets::Secret> secrets_of_configuration_files(const scenarios::Scenario& scenario, scenarios::Node& root);
 
 }  // namespace wavetank::real

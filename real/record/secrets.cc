@@ -171,13 +171,22 @@ void Secrets::mask(std::string& bytes) const {
       replace_secret(bytes, secret.text, fmt::format("{:*^{}}", secret.label, secret.text.size()), true);
 }
 
+std::string Secrets::without_literals(std::string text) const {
+  for (const Secret& secret : secrets_) {
+    if (secret.in_text) text = replaced(text, "'" + secret.text + "'", fmt::format("'{}'", scenarios::kHiddenValue));
+    if (secret.in_text && differs_from_data(secret.text, secret.secrecy))
+      replace_secret(text, secret.text, scenarios::kHiddenValue, true);
+  }
+  return text;
+}
+
 void Secrets::hide(Record& record) const {
   for (scenarios::ProcessLog& log : record.logs)
     for (scenarios::LogLine& line : log.lines) line.text = hidden(std::move(line.text));
   for (InputEntry& entry : record.input) entry.error = hidden(std::move(entry.error));
   record.ending.survey.waiting_requests = hidden(std::move(record.ending.survey.waiting_requests));
   for (ProcessEvent& event : record.events) mask(event.text);
-  for (scenarios::ClientFact& each : record.header.measurements) mask(each.value);
+  for (scenarios::ClientFact& each : record.header.measurements) each.value = without_literals(each.value);
   for (Exchange& exchange : record.exchanges) {
     mask(exchange.client_id);
     mask(exchange.member);

@@ -36,6 +36,8 @@ class Secrets {
 
   void add(const std::string& text, secrets::Secrecy secrecy, const std::string& visible);
   void add_inherited(const std::string& visible);
+  /// For the descriptions of operators, in which a variable can be a string literal. No two runs compare them.
+  std::string without_literals(std::string text) const;
   void mask(std::string& bytes) const;
 
   std::vector<Secret> secrets_;  // the longest first, because one may contain another

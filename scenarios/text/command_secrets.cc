@@ -117,6 +117,8 @@ class CommandScan {
         add_query(word);
       else if (word.text.starts_with('-'))
         scan_option(word, next, program);
+      else if (program != nullptr && mentions(program->names, "redis-"))
+        scan_redis_word(word, next);
       if ((!word.in_shell || word.quote != 0) && mentions(word.text, " ") && depth < kDeepestShell)
         scan_shell_line(word, depth + 1);
     }
@@ -170,6 +172,14 @@ class CommandScan {
                may_be_password(value.text) && !(glued && is_long_option(word.text, next.text))) {
       add(value, name, secrets::Secrecy::kLikely);
     }
+  }
+
+  /// `ACL SETUSER shop >PASSWORD`, `AUTH PASSWORD` and `CONFIG SET requirepass PASSWORD`.
+  void scan_redis_word(const CommandWord& word, const CommandWord& next) {
+    if (word.text.starts_with('>') || word.text.starts_with('<'))
+      add(word.part(1), "acl-password", secrets::Secrecy::kCredential);
+    else if (is_among(lower_case(word.text), "auth masterauth requirepass"))
+      add(next, std::string(word.text), secrets::Secrecy::kCredential);
   }
 
   /// A client's parameters such as `size=1000` stay.

@@ -25,6 +25,7 @@ void FieldList::add(std::string path, OptionType type, std::string summary) {
 
 void FieldList::add_option(const Option& option, const std::string& path, void* defaults) {
   Field field{path, option.type, option.summary, {}, option.required, option.choices};
+  field.secrets = option.secrets;
   if (option.section == nullptr && option.get && !option.required) {
     if (defaults != nullptr)
       field.default_text = option.get(defaults);

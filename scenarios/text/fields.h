@@ -37,6 +37,7 @@ struct Field {
   bool required = false;
   std::vector<std::string> choices;
   bool assumed = false;  ///< it stands for the user's load or machines, so its default is an assumption
+  SecretForm secrets = SecretForm::kUnstated;
 };
 /// Every key that one of `systems` has, sections before what is in them.
 std::vector<Field> all_fields(std::span<const SystemKind> systems);

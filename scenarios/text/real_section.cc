@@ -9,6 +9,7 @@
 
 #include "scenarios/text/document.h"
 #include "scenarios/text/reader.h"
+#include "scenarios/text/secret_keys.h"
 #include "scenarios/text/secret_values.h"
 #include "scenarios/text/tree_writer.h"
 
@@ -68,9 +69,7 @@ void add_named_files(const Node& node, const std::filesystem::path& directory, s
 }  // namespace
 
 std::string without_env_values(const std::string& text) {
-  if (text.find("real") == std::string::npos && text.find("command") == std::string::npos &&
-      text.find("jar") == std::string::npos)
-    return text;
+  if (!may_have_secret_keys(text)) return text;
   Document document = parse_document("", text);
   if (std::string hidden = text; hide_in_text(hidden, document.root, "")) return hidden;
   return yaml_of(document.root);
@@ -90,8 +89,7 @@ std::vector<std::string> without_env_values(std::vector<std::string> settings) {
       Node scalar{.kind = Node::Kind::kScalar, .text = value};
       for (const SecretValue& secret : secret_values_in(scalar, key)) value = secret.hidden();
       // A single argument may follow an option such as --password.
-      if ((key.ends_with(".command") || key.ends_with(".arguments")) && key.size() != equals &&
-          !value.starts_with("--"))
+      if (secret_form_of(key) == SecretForm::kCommand && key.size() != equals && !value.starts_with("--"))
         value = kHiddenValue;
     }
     setting.replace(equals + 1, std::string::npos, value);

@@ -13,19 +13,13 @@
 #include "scenarios/text/command_secrets.h"
 #include "scenarios/text/real_section.h"
 #include "scenarios/text/request_text.h"
+#include "scenarios/text/secret_keys.h"
 
 namespace wavetank::scenarios {
 namespace {
 
-constexpr std::string_view kSectionsWithSecrets[] = {"real",   "workers", "programs", "setup", "services",
-                                                     "inputs", "outputs", "kafka",    "flink"};
-constexpr std::string_view kKeysWithSecrets[] = {".env",  ".command", ".database",  ".output",
-                                                 ".http", ".headers", "properties", ".arguments"};
-
 /// A shorter value of `env`, such as `true`, helps to understand a message about its line.
 constexpr size_t kShortestMaskedSetting = 8;
-
-bool holds_command(const std::string& key) { return key.ends_with(".command") || key.ends_with(".arguments"); }
 
 /// Adds those of `found` that overlap no part of the value.
 void add_free_parts(const std::vector<secrets::SecretPart>& found, SecretValue& value) {
@@ -38,7 +32,7 @@ void add_free_parts(const std::vector<secrets::SecretPart>& found, SecretValue& 
   std::ranges::sort(value.parts, {}, &secrets::SecretPart::begin);
 }
 
-/// Of NAME=VALUE in `env` or in properties.
+/// Of NAME=VALUE in `env` or in properties. The name of a SQL table may precede it, with a colon.
 std::vector<secrets::SecretPart> secrets_of_pair(const std::string& text, bool of_env) {
   const size_t equals = text.find('=');
   if (equals >= text.size() - 1) return {};
@@ -49,7 +43,7 @@ std::vector<secrets::SecretPart> secrets_of_pair(const std::string& text, bool o
     secrecy = secrets::names_credential(name) || name.ends_with("_KEY") ? secrets::Secrecy::kCredential
                                                                         : secrets::Secrecy::kSetting;
   else if (!is_partly_hidden(value))
-    secrecy = secrets::secrecy_of_setting(name, value);
+    secrecy = secrets::secrecy_of_setting(name.substr(name.rfind(':') + 1), value);
   if (!secrecy) return {};
   return {{equals + 1, value.size(), name, *secrecy}};
 }
@@ -66,12 +60,12 @@ std::vector<secrets::SecretPart> named_secrets_of_request(const std::string& tex
 
 void find_secrets_of_scalar(SecretValue& value) {
   const std::string& text = value.node->text;
-  const std::string& key = value.key;
-  if (key.starts_with("inputs.") && (key.ends_with(".http") || key.ends_with(".headers"))) {
-    value.parts = key.ends_with(".http") ? secrets_of_query(text) : secrets_of_header(text);
+  if (value.form == SecretForm::kRequest || value.form == SecretForm::kHeaders) {
+    value.parts = value.form == SecretForm::kRequest ? secrets_of_query(text) : secrets_of_header(text);
     return add_free_parts(named_secrets_of_request(text), value);
   }
-  if (value.of_env || key.ends_with("properties")) value.parts = secrets_of_pair(text, value.of_env);
+  if (value.form == SecretForm::kVariables || value.form == SecretForm::kSettings)
+    value.parts = secrets_of_pair(text, value.form == SecretForm::kVariables);
   add_free_parts(secrets::credentials_in(text), value);
 }
 
@@ -100,15 +94,14 @@ void find_secrets_of_command(std::span<SecretValue> values) {
 }
 
 void collect_secret_values(Node& node, const std::string& key, std::vector<SecretValue>& values) {
-  if (!key.empty() && std::ranges::count(kSectionsWithSecrets, std::string_view(key).substr(0, key.find('.'))) == 0)
-    return;
   for (Node::Entry& entry : node.entries)
     collect_secret_values(entry.value, key.empty() ? entry.key : fmt::format("{}.{}", key, entry.key), values);
-  if (std::ranges::none_of(kKeysWithSecrets, [&](std::string_view each) { return key.ends_with(each); })) return;
+  const SecretForm form = secret_form_of(key);
+  if (form == SecretForm::kNone) return;
   std::vector<SecretValue> own;
   for (Node& item : node.kind == Node::Kind::kList ? std::span<Node>(node.items) : std::span<Node>(&node, 1))
-    if (!item.text.empty()) own.push_back({&item, key, {}, key.ends_with(".env")});
-  if (holds_command(key))
+    if (!item.text.empty()) own.push_back({&item, key, {}, form});
+  if (form == SecretForm::kCommand)
     find_secrets_of_command(own);
   else
     std::ranges::for_each(own, find_secrets_of_scalar);
@@ -168,7 +161,7 @@ std::vector<SecretValue> possible_secret_values_in(Node& node, const std::string
   std::map<std::string, int> uses;
   for (SecretValue& value : values)
     for (secrets::SecretPart& part : value.parts) {
-      if (!value.of_env) part.name = variable_of_argument(part.name);
+      if (value.form != SecretForm::kVariables) part.name = variable_of_argument(part.name);
       if (const int number = ++uses[part.name]; number > 1) part.name += fmt::format("_{}", number);
     }
   return values;

@@ -6,6 +6,7 @@
 
 #include "io/secrets/credentials.h"
 #include "scenarios/text/document.h"
+#include "wavetank/option.h"
 
 namespace wavetank::scenarios {
 
@@ -14,7 +15,7 @@ struct SecretValue {
   Node* node = nullptr;
   std::string key;                         ///< "workers.env"
   std::vector<secrets::SecretPart> parts;  ///< ascending; each is named by the environment variable that can supply it
-  bool of_env = false;
+  SecretForm form = SecretForm::kNone;
 
   std::string text_of(const secrets::SecretPart& part) const { return node->text.substr(part.begin, part.size); }
   /// The scalar with kHiddenValue for each part.

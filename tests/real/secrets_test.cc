@@ -15,6 +15,7 @@
 #include "scenarios/suite/reproducer.h"
 #include "scenarios/text/reader.h"
 #include "scenarios/text/real_section.h"
+#include "scenarios/text/secret_keys.h"
 #include "scenarios/text/secrets_from.h"
 
 namespace wavetank::real {
@@ -109,6 +110,7 @@ TEST_F(SecretsTest, a_record_hides_them_and_keeps_different_results_different) {
 
 TEST(SecretSettings, only_their_secrets_are_hidden) {
   using Settings = std::vector<std::string>;
+  scenarios::hide_secrets_of({&application_kind(), 1});
   EXPECT_EQ(scenarios::without_env_values(
                 Settings{"workers.env.0=A=b", "workers.command=[app, --token, x1]", "workers.count=2"}),
             (Settings{"workers.env.0=A=(hidden)", "workers.command=[app, --token, (hidden)]", "workers.count=2"}));
