@@ -159,6 +159,7 @@ class Secrets(Linked):
     def test_no_file_has_a_secret_or_anything_derived_from_it(self):
         secret = "s3.secret-key: hunter2\ns3.endpoint: https://me:hunter2@s3\nenv.java.opts.all: -Ddb.pass=hunter2\n"
         secret += "fs.azure.x: Endpoint=sb://a/;AccountKey=hunter2\nfs.y: https://h/?key=hunter2&pass=hunter2\n"
+        secret += "pipeline.global-job-parameters: pepper:hunter2\n"
         secret += "fs.proxy: https://me:${first}@${second}\nfirst: hunter2\nsecond: proxy\n"
         self.link("flink", CONFIG + secret.replace("hunter2", "letmein"), "config.yaml")
         other = json.loads((self.folder / "main.json").read_text())["scenarios"][0]["linked_keys"]
@@ -167,7 +168,10 @@ class Secrets(Linked):
         with mock.patch.dict(os.environ, GITHUB_STEP_SUMMARY="summary.md"):
             options = [f"--{option}={file}" for option, file in files.items()]
             self.gate(CONFIG + secret, INCONCLUSIVE, "--verbose", "--format", "github", *options)
-        self.assertEqual(json.loads((self.folder / "now.json").read_text())["scenarios"][0]["linked_keys"], other)
+        now = json.loads((self.folder / "now.json").read_text())["scenarios"][0]["linked_keys"]
+        # One byte of a checksum shows that a value of the application has changed.
+        self.assertEqual([one["name"] for one, before in zip(now, other, strict=True) if one != before],
+                         ["pipeline.global-job-parameters"])
         self.wavetank("history", "add", "now.json", "--db", "history.sqlite", "--build", "one")
         for file in *files.values(), "summary.md", "history.sqlite":
             written = (self.folder / file).read_bytes()

@@ -55,11 +55,12 @@ class ServicesTest(unittest.TestCase):
         shutil.copy(Path(__file__).with_name("queue_app.py"), self.folder)
         (self.folder / "orders.jsonl").write_text("".join(f'{{"id":"o-{n}","amount":7}}\n' for n in range(1, 13)))
 
-    def last_run(self, code, scenario, *settings, time="--deterministic"):
+    def last_run(self, code, scenario, *settings, time="--deterministic", options=()):
         """On a machine that seems to have neither Java nor Kafka. No report may speak of them."""
         (self.folder / "shop.yaml").write_text(scenario)
         done = subprocess.run(
-            [BINARY, "test", "shop.yaml", time, "-v", "--json", "run.json", *(f"--set={each}" for each in settings)],
+            [BINARY, "test", "shop.yaml", time, "-v", "--json", "run.json", *options,
+             *(f"--set={each}" for each in settings)],
             cwd=self.folder, env=os.environ | {"JAVA_HOME": "missing", "KAFKA_HOME": "missing"}, text=True,
             capture_output=True, check=False)
         text = done.stdout + done.stderr
@@ -86,6 +87,14 @@ class ServicesTest(unittest.TestCase):
         self.assertEqual(self.count(run, "lost"), 1)
         self.assertTrue(run["real"]["exact"])
         self.assertEqual(self.links_with_inputs(run)["api-1", "queue-1"], list(range(12)))
+
+    def test_a_quick_search_finds_the_early_acknowledgement_in_a_branch(self):
+        run = self.last_run(1, QUEUE, worker_with("acknowledge-early"), options=["--quick"])
+        self.assertEqual((self.count(run, "lost"), run["ledger"][0]["what"]), (1, "ship-1"))
+
+    def test_a_power_failure_loses_the_results_that_were_not_synced(self):
+        run = self.last_run(1, QUEUE, "faults=[{at: 1500ms, power_off: ship, restart_after: 200ms}]")
+        self.assertGreater(self.count(run, "lost"), 1)
 
     def test_a_worker_that_acknowledges_late_and_removes_duplicates_survives_both_faults(self):
         run = self.last_run(0, QUEUE, worker_with("remove-duplicates"), KILL_AFTER_ACKNOWLEDGEMENT, *DUPLICATES)

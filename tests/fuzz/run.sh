@@ -31,16 +31,18 @@ unit() {
   ccache clang++ "${flags[@]}" -c "$out/$1.cc" -o "$out/$1.o"
   objects+=("$out/$1.o")
 }
-unit text env/*.cc faults/selector.cc oracle/events/*.cc reports/{json_schema,json_value,words}.cc
+unit text env/*.cc faults/selector.cc io/records/text/*.cc reports/{json_schema,json_value,words}.cc
 unit wire real/kafka/{batches,clients,definitions,description,messages,operations,protocol,wire}.cc \
   real/record/{configuration_files,file,gzip_file,record,secrets,steps}.cc real/progress/{activity,log_errors,obstacles}.cc \
   real/proxy/{input_ids,service_protocol}.cc
 unit sample real/samples/{avro_*,field_text,json_records,sample*,schema*,unique_ids}.cc real/spec/*.cc \
   real/services/{recipe,stores}.cc
-unit dumps verify/sources/{avro_*,base64,cells,console_dump,json_*}.cc
+unit dumps io/records/{avro_*,base64,cells,console_dump,json_*}.cc
 unit adapters real/adapters/adapters.cc real/kafka/analysis/{analysis,input_steps,obstacles,tracker}.cc \
   real/flink/analysis/{analysis,events,tracker}.cc
-unit scenario scenarios/text/{*secret*,corrections,credentials,document,fault_reader,plain_value,request_text,short_*}.cc
+unit scenario scenarios/text/{*secret*,corrections,fault_reader,plain_value,request_text,short_*}.cc
+unit secrets io/secrets/*.cc io/config/yaml/document.cc
+unit config io/config/*.cc
 unit import import/{file_import,importer}.cc import/{files,linked,systems}/*.cc import/flink/tested_*.cc
 unit flink real/flink/{addresses,job,libraries,measurements,plan,settings,sql_job}.cc real/run/class_archives.cc
 unit kept real/reference/reference_file.cc real/search/progress_file.cc

@@ -5,9 +5,12 @@
 #include <set>
 
 #include "program/model_runs/experiment.h"
+#include "real/host/sandbox.h"
 #include "real/kafka/steps.h"
+#include "scenarios/text/secret_keys.h"
 #include "systems/built_in.h"
 #include "systems/pipeline/spec.h"
+#include "tests/real/planted_secrets.h"
 #include "tests/real/searched_job.h"
 
 namespace wavetank::real {
@@ -46,6 +49,19 @@ TEST(JobSearch, the_generated_input_of_a_reproducer_outlasts_its_fault) {
   const scenarios::Scenario scenario =
       scenario_with(subject, trial_named(trials_of(subject), "a worker is paused at an EndTxn"), 50_s);
   EXPECT_GT(pipeline::workload_of(scenario).duration, scenario.faults.faults.front().trigger.since + 50_s);
+}
+
+TEST(SecretKeysOfJobs, each_key_that_takes_text_says_whether_it_can_hold_one_and_hides_it) {
+  scenarios::hide_secrets_of(systems::built_in_systems());
+  scenarios::Scenario scenario = read_job(kSearchedJob).scenario.value_or(scenarios::Scenario());
+  const std::vector<scenarios::Field> fields = text_fields(scenario.system.kind(), {"real"});
+  EXPECT_GT(fields.size(), 20U);
+  for (const scenarios::Field& field : fields) EXPECT_NE(field.secrets, SecretForm::kUnstated) << field.path;
+  const std::string folder = create_temporary_folder().value_or("");
+  SecretPlanter planter(folder);
+  planter.plant(pipeline::real_options(), &pipeline::pipeline_of(scenario).real);
+  planter.expect_all_hidden(scenario);
+  std::filesystem::remove_all(folder);
 }
 
 TEST(ProtocolSteps, the_models_know_both_names_of_each_step_of_a_commit) {

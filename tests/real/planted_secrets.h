@@ -1,0 +1,92 @@
+// Plants a secret under each key that can hold one, by the form that its table states.
+#pragma once
+
+#include <fmt/format.h>
+#include <gtest/gtest.h>
+
+#include <filesystem>
+#include <fstream>
+#include <string>
+#include <vector>
+
+#include "env/text.h"
+#include "real/record/secrets.h"
+#include "scenarios/text/fields.h"
+#include "scenarios/text/reader.h"
+#include "scenarios/text/real_section.h"
+#include "scenarios/text/secret_values.h"
+#include "scenarios/text/secrets_from.h"
+
+namespace wavetank::real {
+
+/// The keys of `kind` below the top-level `sections` that take free text.
+inline std::vector<scenarios::Field> text_fields(const SystemKind& kind, const std::vector<std::string>& sections) {
+  std::vector<scenarios::Field> fields = scenarios::all_fields({&kind, 1});
+  std::erase_if(fields, [&](const scenarios::Field& field) {
+    return (field.type != OptionType::kText && field.type != OptionType::kTextList) || !field.choices.empty() ||
+           std::ranges::count(sections, field.path.substr(0, field.path.find('.'))) == 0;
+  });
+  return fields;
+}
+
+class SecretPlanter {
+ public:
+  explicit SecretPlanter(std::filesystem::path folder) : folder_(std::move(folder)) {}
+
+  /// `object` is the struct that `table` describes.
+  void plant(const OptionTable& table, void* object) {
+    for (const Option& option : table.options()) {
+      if (option.section != nullptr) plant(*option.section, option.enter(object));
+      if (option.secrets <= SecretForm::kNone) continue;
+      planted_.push_back(fmt::format("planted{}x7secret", planted_.size()));
+      EXPECT_TRUE(option.set(object, text_with(planted_.back(), option))) << option.name;
+    }
+  }
+
+  size_t count() const { return planted_.size(); }
+
+  /// Each way in which a scenario or a program's log reaches a file or the terminal.
+  void expect_all_hidden(const scenarios::Scenario& scenario) const {
+    const std::string text = scenarios::write_scenario(scenario);
+    EXPECT_TRUE(mentions(text, "planted"));
+    scenarios::Document quoted = scenarios::parse_document("", text);
+    scenarios::hide_secrets_in_excerpts(quoted);
+    for (const std::string& written :
+         {scenarios::without_env_values(text), scenarios::write_without_secrets(scenario, folder_),
+          fmt::to_string(fmt::join(quoted.lines, "\n")),
+          Secrets(scenario).hidden(fmt::to_string(fmt::join(planted_, " ")))})
+      EXPECT_FALSE(mentions(written, "planted")) << written;
+  }
+
+ private:
+  std::string text_with(const std::string& secret, const Option& option) const {
+    switch (option.secrets) {
+      case SecretForm::kCommand:
+        return "--password=" + secret;
+      case SecretForm::kVariables:
+      case SecretForm::kSettings:
+        return "pepper=" + secret;
+      case SecretForm::kRequest:
+        return "http://api/?pepper=" + secret;
+      case SecretForm::kHeaders:
+        return "X-Pepper: " + secret;
+      case SecretForm::kFile:
+        return file_with(secret, option.name);
+      default:
+        return fmt::format("postgresql://shop:{}@db/shop", secret);
+    }
+  }
+
+  std::string file_with(const std::string& secret, const std::string& key) const {
+    const bool is_sql = key == "script" || key == "sql";
+    const std::filesystem::path file = folder_ / (key + (is_sql ? ".sql" : ".yaml"));
+    std::ofstream(file) << (is_sql ? fmt::format("SET 'db.password' = '{}';\n", secret)
+                                   : fmt::format("properties: [pepper={}]\n", secret));
+    return file;
+  }
+
+  std::filesystem::path folder_;
+  std::vector<std::string> planted_;
+};
+
+}  // namespace wavetank::real

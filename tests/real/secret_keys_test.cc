@@ -1,0 +1,50 @@
+// Each key of an application that takes text says whether it can hold a secret, and each that can hides it.
+#include "real/spec/application.h"
+#include "tests/real/planted_secrets.h"
+#include "tests/real/stand_in_program.h"
+
+namespace wavetank::real {
+namespace {
+
+std::vector<scenarios::Field> text_fields_of_applications() {
+  std::vector<std::string> sections;
+  for (const Option& option : application_options().options()) sections.push_back(option.name);
+  return text_fields(application_kind(), sections);
+}
+
+using SecretKeys = StandInProgram;
+
+TEST_F(SecretKeys, each_key_that_takes_text_says_whether_it_can_hold_one) {
+  const std::vector<scenarios::Field> fields = text_fields_of_applications();
+  EXPECT_GT(fields.size(), 50U);
+  for (const scenarios::Field& field : fields) EXPECT_NE(field.secrets, SecretForm::kUnstated) << field.path;
+}
+
+TEST_F(SecretKeys, one_that_is_planted_under_each_such_key_is_hidden) {
+  scenarios::Scenario scenario(application_kind());
+  ApplicationSpec& spec = *application_of(scenario);
+  SecretPlanter planter(folder_);
+  planter.plant(application_options(), &spec);
+  planter.plant(program_options(), &spec.programs.emplace_back(ProgramSpec{"api"}));
+  planter.plant(input_options(), &spec.inputs.emplace_back(InputSpec{"orders.v1"}));
+  planter.plant(output_options(), &spec.outputs.emplace_back(OutputSpec{"bills"}));
+  planter.plant(service_options(), &spec.services.emplace_back(ServiceSpec{"db"}));
+  const auto can_hold_one = [](const scenarios::Field& field) { return field.secrets > SecretForm::kNone; };
+  EXPECT_EQ(planter.count(), static_cast<size_t>(std::ranges::count_if(text_fields_of_applications(), can_hold_one)));
+  planter.expect_all_hidden(scenario);
+}
+
+TEST_F(SecretKeys, a_variable_that_a_query_uses_is_hidden_in_the_descriptions_of_operators) {
+  save("deployment.yaml", "env: [{name: PEPPER, value: planted-by-hand}]\n");
+  scenarios::Scenario scenario(application_kind());
+  application_of(scenario)->flink.script = "job.sql";
+  application_of(scenario)->flink.config = folder_ / "deployment.yaml";
+  application_of(scenario)->flink.table_properties = {"totals:password=planted"};
+  Record record{{.measurements = {{"graph", R"json({"description":"SHA256(CONCAT(id, 'planted-by-hand'))"})json"}}}};
+  Secrets(scenario).hide(record);
+  EXPECT_EQ(record.header.measurements.front().value, R"json({"description":"SHA256(CONCAT(id, '(hidden)'))"})json");
+  EXPECT_FALSE(mentions(scenarios::without_env_values(scenarios::write_scenario(scenario)), "planted"));
+}
+
+}  // namespace
+}  // namespace wavetank::real
