@@ -52,7 +52,7 @@ wavetank_tests(reports USES reports)
 wavetank_tests(import USES import)
 wavetank_tests(verify USES verify)
 if(CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
-  wavetank_tests(supervisor USES supervisor)
+  wavetank_tests(supervisor LABEL real USES supervisor)
 endif()
 wavetank_tests(real USES real)
 wavetank_tests(model_runs USES program_model_runs)
@@ -64,12 +64,19 @@ foreach(name barrier systems cli)
 endforeach()
 
 # tests/cli/*_test.py and tests/cli/*.sh drive the program, whose path is their first argument.
+set(suites_of_the_tester accounts cause_groups contract flink_job_files known_failures real recipes record secrets
+                         services)
 file(GLOB programs CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tests/cli/*_test.py)
 foreach(program ${programs})
   string(REGEX REPLACE "^.*/(.+)_test\\.py$" "\\1" name ${program})
-  add_test(NAME ${name}_program COMMAND python3 tests/cli/${name}_test.py $<TARGET_FILE:wavetank> scenarios/catalog
+  set(label cli)
+  if(name IN_LIST suites_of_the_tester)
+    set(label real)
+  endif()
+  add_test(NAME ${name}_program
+           COMMAND python3 tests/run_suite.py tests/cli/${name}_test.py $<TARGET_FILE:wavetank> scenarios/catalog
            WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
-  set_tests_properties(${name}_program PROPERTIES TIMEOUT 600 COST 100 LABELS cli)  # the longest start first
+  set_tests_properties(${name}_program PROPERTIES TIMEOUT 600 COST 100 LABELS ${label})  # the longest start first
 endforeach()
 file(GLOB scripts CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tests/cli/*.sh)
 foreach(script ${scripts})
@@ -78,12 +85,22 @@ foreach(script ${scripts})
   set_tests_properties(cli.${stem} PROPERTIES TIMEOUT 300 LABELS cli)
 endforeach()
 
-# The whole program, with stand-ins for Kafka and an application on a virtual clock.
+# The tester without the models, with stand-ins for Kafka and an application on a virtual clock.
 file(GLOB sources RELATIVE ${PROJECT_SOURCE_DIR} CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tests/stand_in/*.cc)
 wavetank_join(sources stand_in 8)
 add_executable(stand_in ${sources})
 target_link_libraries(stand_in program_tester)
-add_dependencies(real_test stand_in)  # for `./dev test real`
+add_dependencies(real_test stand_in)
+# All that the label `real` needs, for `./dev test real`.
+add_custom_target(real_tests)
+add_dependencies(real_tests real_test wavetank)
+if(TARGET supervisor_test)
+  add_dependencies(real_tests supervisor_test)
+endif()
+wavetank_used_modules(modules_of_the_tester program_tester)
+if(engine IN_LIST modules_of_the_tester OR systems_keys IN_LIST modules_of_the_tester)
+  message(FATAL_ERROR "The tester must not use a module of the models, but has: ${modules_of_the_tester}")
+endif()
 wavetank_compile(stand_in REUSE_FROM env)
 target_compile_options(stand_in PRIVATE ${wavetank_cold_options})
 foreach(name branch_search ci whole_search)

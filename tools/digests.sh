@@ -1,4 +1,5 @@
 # Compares the digests of two builds, for `./dev package`, `./dev arm` and `./dev ci`.
+# shellcheck disable=SC2154 # ./dev and the other files of tools/ set the shared variables
 
 # digests_of RESULTS COMMAND…: SCENARIO SEED DIGEST PAYLOAD_DIGEST of each run, a line each, and the exit code.
 digests_of() {
@@ -23,10 +24,47 @@ same_digests() {
   diff "$folder/release.digests" "$folder/other.digests"
 }
 
-# So many scenarios of the catalogue, others for each commit.
-some_scenarios() {
-  local commit scenario
-  commit=$(git rev-parse HEAD 2>/dev/null)
-  for scenario in scenarios/catalog/*/*/*.yaml; do echo "$(md5sum <<<"$commit $scenario") $scenario"; done |
-    sort | head -n "$1" | awk '{print $3}'
+# catalogue_digests NAME ARGUMENT…: runs scenarios and writes their digests to build/ci/NAME.digests, a line each run:
+# SCENARIO SEED DIGEST, and under --digest-payloads the DIGEST of all bytes sent.
+catalogue_digests() {
+  local name=$1 status=0
+  shift
+  mkdir -p build/ci
+  build/release/wavetank run --failures '' -j "$cores" "$@" --json "build/ci/$name.json" || status=$?
+  # Only digests are compared here, and one seed alone may leave a fault without anything to touch (6). The stage
+  # `catalogue` checks the verdicts.
+  ((status == 0 || status == 6)) || return 1
+  python3 -c 'import json, sys
+for run in json.load(open(sys.argv[1]))["runs"]: print(run["scenario"], run["seed"], run["digest"], run["payload_digest"])' \
+    "build/ci/$name.json" >"build/ci/$name.digests"
+}
+
+# same_as_release PRESET FIRST..LAST SCENARIO…: what is built with that preset takes the same steps with these seeds, and
+# sends the same bytes.
+same_as_release() {
+  local preset=$1
+  compile "$preset" "digests, $preset" digests || return 1
+  step "scenarios, $preset" print_digests "$@" || return 1
+  say "  $(wc -l <"build/ci/$preset.digests") runs to compare; those that differ:"
+  ! grep -Fxvf build/ci/release.digests "build/ci/$preset.digests"
+}
+
+print_digests() {
+  UBSAN_OPTIONS=print_stacktrace=1 "build/$1/digests" "$2" "$cores" "${@:3}" >"build/ci/$1.digests"
+}
+
+# Runs a tenth of the catalogue with one of three seeds, and repeats a third of that with another heap and without
+# payload digests. --full repeats the whole tenth, also with clang, without optimisation and under sanitizers.
+same_digest() {
+  local preset presets=() seed=$(($(sample_seed) % 3 + 1)) chosen=(scenarios/catalog/*/*/*.yaml) compared
+  mapfile -t chosen < <(some_scenarios $((${#chosen[@]} / 10)))
+  compared=("${chosen[@]::${#chosen[@]}/3}")
+  if [[ ${1-} == --full ]]; then compared=("${chosen[@]}") presets=(asan debug-joined clang-joined); fi
+  compile release "wavetank, release" wavetank || return 1
+  step "the catalogue, release" catalogue_digests release "${chosen[@]}" --seeds "$seed..$seed" --digest-payloads ||
+    return 1
+  step "runs twice, with another heap" catalogue_digests steps "${compared[@]}" --seeds "$seed..$seed" \
+    --check-determinism 1 || return 1
+  ! cut -d ' ' -f 1-3 build/ci/steps.digests | grep -Fxvf <(cut -d ' ' -f 1-3 build/ci/release.digests) || return 1
+  for preset in "${presets[@]}"; do same_as_release "$preset" "$seed..$seed" "${compared[@]}" || return 1; done
 }

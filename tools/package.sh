@@ -105,7 +105,7 @@ try_arm_package() {
 }
 
 package() {
-  local try='' arm='' quick='' config=CPackConfig option made needs
+  local try='' arm='' quick='' config=CPackConfig option made needs scenarios
   for option in "$@"; do
     case $option in
       --try) try=yes ;;
@@ -119,8 +119,9 @@ package() {
   if [[ -z $quick && -f build/release/CPackOptimized.cmake ]]; then
     config=CPackOptimized
     compile release "wavetank with profile-guided optimisation" wavetank-optimized || return 1
-    # The whole catalogue, because a miscompiled function may belong to only a few scenarios.
-    step "comparing its digests with the ordinary build's" same_digests build/release/profile scenarios/catalog -- \
+    # For a release the whole catalogue, because a miscompiled function may belong to only a few scenarios.
+    mapfile -t scenarios < <(sample_in_full_check 30 scenarios/catalog/*/*/*.yaml)
+    step "comparing its digests with the ordinary build's" same_digests build/release/profile "${scenarios[@]}" -- \
       build/release/wavetank-optimized || return 1
   fi
   rm -rf build/package

@@ -1,9 +1,6 @@
 # `./dev real`: runs scenarios on real processes.
 # shellcheck disable=SC2154 # ./dev and the other files of tools/ set the shared variables
 
-# A short budget ends within the standard set, which is inconclusive.
-has_no_failure() { "$@" || (($? == 6)); }
-
 real_deterministic() {
   local name measure=(python3 -B tests/real/virtual_time.py build/release/wavetank --libraries build/client-libraries "$@")
   if [[ ! " $* " =~ \ (--help|--table)\  ]]; then
@@ -33,18 +30,29 @@ real_flink() {
   python3 -B tests/real/flink_jobs.py build/release/wavetank "$@"
 }
 
-# Three tests on a real Kafka, and one recipe. They cover what the stand-in of `./dev test` replaces: the sandbox, the
-# sockets and the clients.
+# The arguments select tests.
+real_flink_kinds() {
+  local venv=build/real/pyflink
+  with_flink_jobs && need python3-venv || return
+  step "installing the oldest Flink" build/release/wavetank test --install-flink 1.17 || return 1
+  [[ -x $venv/bin/python ]] || step "creating an environment for PyFlink" /usr/bin/python3 -m venv "$venv" || return 1
+  step "installing PyFlink" "$venv/bin/pip" install apache-flink==2.1.1 || return 1
+  step "each kind of Flink job" python3 -B tests/real/flink_kinds_test.py build/release/wavetank "$@"
+}
+
+# Each feature once, for real. This covers what the stand-in of `./dev test` replaces: the sandbox, the sockets, the
+# clients and Flink's cluster.
 real_short() {
-  need "${packages[@]}" redis-server && with_kafka && with_python_clients || return
-  compile release "wavetank" wavetank || return 1
-  step "the recipe of Redis, under a kill" python3 -B tests/real/recipes_test.py build/release/wavetank -k redis || return 1
-  step "a kill, on a real Kafka" python3 -B tests/real/kafka_test.py build/release/wavetank \
+  local program=build/release/wavetank
+  need "${packages[@]}" redis-server && with_python_clients && with_flink_jobs || return
+  step "what a real run needs" "$program" test --check --deterministic || return 1
+  step "the recipe of Redis, under a kill" python3 -B tests/real/recipes_test.py "$program" -k redis || return 1
+  step "a kill, on a real Kafka" python3 -B tests/real/kafka_test.py "$program" \
     KafkaTest.test_a_kill_within_a_transaction_loses_and_duplicates_nothing || return 1
-  step "the manual's failure and its replay, in virtual time" python3 -B tests/real/kafka_test.py build/release/wavetank \
-    KafkaTest.test_the_failure_of_the_readme_is_exact_and_replays || return 1
-  step "a search that branches" python3 -B tests/real/kafka_test.py build/release/wavetank \
-    KafkaTest.test_a_search_in_virtual_time_branches_and_its_failure_is_that_of_a_fresh_run
+  step "the tutorial's command, and the replay of its failure" python3 -B tests/real/kafka_test.py "$program" \
+    KafkaTest.test_the_command_of_the_tutorial_finds_a_failure_that_replays || return 1
+  step "a Flink jar, under a kill" python3 -B tests/real/flink_kinds_test.py "$program" \
+    FlinkKinds.test_a_jar_that_forgets_its_counts_fails_under_a_kill
 }
 
 # The arguments select tests, as in `-k celery`.
@@ -73,6 +81,7 @@ real() {
     --clients) real_clients "${@:2}"; return ;;
     --applications) need postgresql mariadb-server-core mariadb-client-core redis-server || return ;;
     --deterministic) real_deterministic "${@:2}"; return ;;
+    --flink-kinds) real_flink_kinds "${@:2}"; return ;;
     --flink-folders) real_flink_folders; return ;;
     --flink) real_flink "${@:2}"; return ;;
     *) usage; return 2 ;;
@@ -83,8 +92,8 @@ real() {
   if [[ ${1-} == --applications ]]; then
     step "building the example spark" mvn --batch-mode -f examples/real/spark/pom.xml compile dependency:copy-dependencies &&
       step "a Spark query" "$program" test examples/real/spark/scenario.yaml --deterministic --failures '' || status=1
-    for example in examples/real/{stock/*,spring-boot/scenario,postgres-http/scenario,outbox/scenario}.yaml; do
-      step "the application of $example" has_no_failure "$program" test "$example" --failures '' --budget 5min || status=1
+    for example in $(sample_in_full_check 2 examples/real/{stock/*,{spring-boot,postgres-http,outbox}/scenario}.yaml); do
+      step "the application of $example" "$program" test "$example" --quick --failures '' || status=1
     done
     step "input by HTTP and by a command" python3 -B tests/real/requests_test.py "$program" || status=1
     with_mongodb || status=1

@@ -10,7 +10,8 @@ jobs:
   ci:
     if: github.event_name == 'push' || github.event_name == 'pull_request'
     runs-on: ubuntu-latest
-    container: "debian:12"
+    # Real runs need user namespaces, which Docker's default profiles and the runner's AppArmor refuse.
+    container: {image: "debian:12", options: --privileged}
     timeout-minutes: 90
     steps:
       - run: apt-get update && apt-get install --yes --no-install-recommends git ca-certificates
@@ -25,6 +26,7 @@ jobs:
             /github/home/.cache/wavetank
           key: ci-${{ github.sha }}
           restore-keys: ci-
+      - run: echo 0 >/proc/sys/kernel/apparmor_restrict_unprivileged_userns || true
       - run: .ci/run
   stages:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
@@ -34,7 +36,7 @@ jobs:
       - uses: actions/checkout@v4
       - id: list
         run: echo "names=$(./dev ci --list | jq --raw-input . | jq --slurp --compact-output .)" >>"$GITHUB_OUTPUT"
-  # One job for each stage, because together they need more than the six hours that a job may take.
+  # One job for each stage, because a runner has no compiler cache for their builds.
   full:
     needs: stages
     strategy:
@@ -44,7 +46,11 @@ jobs:
     container: {image: "debian:12", options: --privileged}  # bare Debian systems are created inside
     timeout-minutes: 360
     steps:
-      - run: apt-get update && apt-get install --yes --no-install-recommends git ca-certificates
+      - run: apt-get update && apt-get install --yes --no-install-recommends git ca-certificates bzip2
       - uses: actions/checkout@v4
       - run: git config --global --add safe.directory "$PWD"
+      - run: echo 0 >/proc/sys/kernel/apparmor_restrict_unprivileged_userns || true
+      # Debian has no MongoDB, etcd 3.4 or .NET, so some stages take them from conda-forge.
+      - uses: mamba-org/setup-micromamba@v2
+        with: {micromamba-version: 2.3.3-0, micromamba-binary-path: /usr/local/bin/micromamba, init-shell: none}
       - run: ./dev ci --full ${{ matrix.stage }} </dev/null

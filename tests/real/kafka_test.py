@@ -3,6 +3,9 @@
 
 import json
 import os
+import re
+import shlex
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -97,7 +100,6 @@ class KafkaTest(unittest.TestCase):
         self.assertRegex(replay.stdout, r"worker-\d +-> broker-1 EndTxn \(lost\)")
 
     def test_the_failure_of_the_readme_is_exact_and_replays(self):
-        """`./dev ci` runs this one too."""
         def wavetank(*words):
             return subprocess.run([PROGRAM, *words], cwd=self.folder, text=True, capture_output=True, check=False)
 
@@ -113,7 +115,6 @@ class KafkaTest(unittest.TestCase):
         self.assertIn("exactly the run that the reproducer recorded", " ".join(replay.stdout.split()))
 
     def test_a_search_in_virtual_time_branches_and_its_failure_is_that_of_a_fresh_run(self):
-        """`./dev ci` runs this one too."""
         check = subprocess.run([PROGRAM, "test", "--check", "--deterministic"], capture_output=True, check=False)
         if check.returncode != 0:
             self.skipTest(check.stderr)
@@ -125,6 +126,23 @@ class KafkaTest(unittest.TestCase):
         self.assertEqual((run["real"]["cause"]["pattern"], run["real"]["exact"]), ("early-commit", True))
         self.assertIn("The fault `kill`", run["real"]["cause"]["story"])
         self.assertNotIn("differed from this fresh run", " ".join(run["caveats"]))
+
+    def test_the_command_of_the_tutorial_finds_a_failure_that_replays(self):
+        """`./dev ci` runs this one too."""
+        def wavetank(*words):
+            done = subprocess.run([PROGRAM, *words], cwd=self.folder, text=True, capture_output=True, check=False)
+            self.assertEqual(done.returncode, 1, done.stdout + done.stderr)
+            return " ".join(done.stdout.split())
+
+        shutil.copytree(SCENARIO.parent, self.folder, dirs_exist_ok=True)
+        tutorial = (SCENARIO.parents[3] / "docs/test/tutorial.md").read_text().replace("\\\n", "")
+        options = shlex.split(re.search(r"^\$ wavetank test (.*)", tutorial, re.MULTILINE)[1])
+        wavetank("test", "--json", "run.json", *options)
+        results = json.loads((self.folder / "run.json").read_text())
+        search, run = results["real_searches"][0], results["runs"][-1]
+        self.assertGreater(search["timelines"], search["runs"], search["limits"])
+        self.assertEqual((run["real"]["cause"]["pattern"], run["real"]["exact"]), ("early-commit", True))
+        self.assertIn("exactly the run that the reproducer recorded", wavetank("replay", run["reproducer"]))
 
     def application(self, code, budget, *options):
         (self.folder / "orders.jsonl").write_text('{"id":"a","key":1,"value":2,"time":3}\n')
