@@ -140,13 +140,10 @@ const std::vector<std::string_view> kFloors[] = {
 };
 
 /// Files that include a higher floor: users of the log's framing, and lists of all operators, checks or sections.
-const std::vector<std::string_view> kMayLookUp = {"engine/queue_gauge.h",
-                                                  "engine/consensus/journal_end.h",
-                                                  "engine/consensus/state_file.h",
-                                                  "engine/operators/registry.cc",
-                                                  "engine/broker/log_server.cc",
-                                                  "scenarios/text/vocabulary.cc",
-                                                  "reports/summary.cc",
+const std::vector<std::string_view> kMayLookUp = {"engine/queue_gauge.h",          "engine/consensus/journal_end.h",
+                                                  "engine/consensus/state_file.h", "engine/operators/registry.cc",
+                                                  "engine/broker/log_server.cc",   "scenarios/adviser.h",
+                                                  "scenarios/text/vocabulary.cc",  "reports/summary.cc",
                                                   "reports/page/page.cc"};
 
 std::string_view folder_of(std::string_view path) { return path.substr(0, path.rfind('/')); }
@@ -182,6 +179,9 @@ bool may_include(const SourceFile& file, std::string_view included) {
   if (included.starts_with("wavetank/")) return room != "engine" || std::ranges::count(kHarnessHeaders, included) == 0;
   if (room == "scenarios" && included.starts_with("sim/"))
     return file.path.starts_with("scenarios/run/world/simulated_world.");
+  if (file.path.starts_with("program/model_runs/") &&
+      (included.starts_with("engine/") || included.starts_with("faults/")))
+    return true;
   const std::vector<std::string_view>& allowed = kAllowed.at(room);
   return std::any_of(allowed.begin(), allowed.end(),
                      [&](std::string_view prefix) { return included.starts_with(prefix); });

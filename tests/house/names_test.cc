@@ -33,6 +33,7 @@ constexpr NamedSystem kNamedSystems[] = {{"active_replicas", "active-replicas"},
 
 /// Where names may stand, by the beginning of the path.
 constexpr std::string_view kMayUseNames[] = {
+    "io/config/",
     "import/",
     "program/import_",
     "systems/built_in.",
