@@ -22,7 +22,7 @@ set(wavetank_shared_units
     "faults(/kinds)?"
     "import(/.*)?"
     "oracle/(evaluators|reference|rows)"
-    "real/(application|compare|samples|services|spec)"
+    "real/(application|compare|deploy|samples|services|spec)"
     "real/(adapters|cause|flink/analysis|kafka/analysis|kafka/causes)"
     "real/(search|reference|flink/reference|flink/trials|kafka/trials)"
     "real/(host|kafka|progress|proxy|record)"

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "faults/deploy.h"
 #include "faults/disk_match.h"
 #include "faults/kind.h"
 #include "faults/plan.h"
@@ -110,6 +111,9 @@ class Validation final : private SettingsCheck {
     if (fault.kind == "rescale" && vocabulary_.find_event("marked") == nullptr)
       mistake("", "the fault `rescale` needs a real Flink job",
               "a simulation lists its steps in the section `rescale`");
+    if (fault.kind == kDeploy && vocabulary_.find_event("marked") == nullptr)
+      mistake("", "the fault `deploy` needs two versions of a real application",
+              "a simulation restarts its nodes with `stop` or `rolling_deploy`");
     if (fault.kind == "kill_child") check_children(fault);
     if (fault.kind == kRollingDeploy) check_fixed_nodes(fault);
   }

@@ -69,9 +69,20 @@ class CoverageTabulator {
     return use(kCellMarks.at(static_cast<size_t>(state)));
   }
 
+  /// A quick search of requested rows, such as the deploys, tries nothing in the other sections.
+  bool is_left_out(size_t section) const {
+    const auto has = [&](std::string_view omission) {
+      return std::ranges::any_of(search_.cells, [&](const scenarios::CoverageCell& cell) {
+        return static_cast<size_t>(cell.section) == section && cell.omission == omission;
+      });
+    };
+    return search_.quick && has(scenarios::kBeyondTheSet) && !has("") && !has(scenarios::kInAnotherShard);
+  }
+
   Details::Table table_of(size_t section) {
     const std::string title(kSectionTitles.at(section));
     Details::Table table{title, {title}};
+    if (is_left_out(section)) return table;
     std::vector<std::string> targets;
     std::map<std::pair<size_t, size_t>, std::string> contents;
     for (const scenarios::CoverageCell& cell : search_.cells)

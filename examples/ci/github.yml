@@ -1,4 +1,4 @@
-# A quick search on each pull request, and the whole search in four shards each night.
+# A quick search and a deploy from its base on each pull request, and the whole search in four shards each night.
 # Copy this file to .github/workflows/wavetank.yml, and search.sh and set-up.sh to wavetank/.
 name: wavetank
 on:
@@ -22,6 +22,20 @@ jobs:
       - uses: actions/upload-artifact@v4
         if: ${{ !cancelled() }}
         with: {name: results, path: wavetank-results/}
+  deploy:
+    if: github.event_name == 'pull_request'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/checkout@v4
+        with: {ref: "${{ github.event.pull_request.base.sha }}", path: wavetank-base}
+      - run: sh wavetank/set-up.sh
+      # If your application needs a build, run it in wavetank-base/ too.
+      - run: sh wavetank/search.sh deploy wavetank-base --budget 20min --format github
+      - uses: actions/upload-artifact@v4
+        if: ${{ !cancelled() }}
+        with: {name: deploy-results, path: wavetank-results/}
   shard:
     if: github.event_name != 'pull_request'
     runs-on: ubuntu-24.04

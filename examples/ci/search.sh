@@ -2,6 +2,7 @@
 # Searches an application for failing faults in CI. Copy this file to wavetank/search.sh in your repository.
 #
 #   search.sh quick [OPTION...]       try about 25 faults, for a pull request
+#   search.sh deploy DIR [OPTION...]  try the deploy from the version in DIR, a checkout of the pull request's base
 #   search.sh shard I/N [OPTION...]   try one of N shards of the whole set, for the nightly build
 #   search.sh merge [OPTION...]       merge the results of all shards into one verdict and one report
 #
@@ -16,6 +17,17 @@ case ${1-} in
   quick)
     shift
     exec wavetank test "$scenario" --quick --failures "$results/failures" \
+      --json "$results/results.json" --junit "$results/results.xml" --html "$results/report.html" "$@"
+    ;;
+  deploy)
+    base=${2:?give the folder with the checkout of the base}
+    shift 2
+    # The pull request that adds the scenario has no previous version. A missing checkout is an error.
+    if [ -d "$base" ] && [ -n "$(ls "$base")" ] && [ ! -e "$base/$scenario" ]; then
+      echo "No deploy was tested, because $base has no $scenario."
+      exit 0
+    fi
+    exec wavetank test "$scenario" --previous "$base/$scenario" --quick --failures "$results/failures" \
       --json "$results/results.json" --junit "$results/results.xml" --html "$results/report.html" "$@"
     ;;
   shard)
@@ -33,7 +45,7 @@ case ${1-} in
       --json "$results/results.json" --junit "$results/results.xml" --html "$results/report.html" "$@"
     ;;
   *)
-    echo "usage: $0 quick | shard I/N | merge [OPTION...]" >&2
+    echo "usage: $0 quick | deploy DIR | shard I/N | merge [OPTION...]" >&2
     exit 2
     ;;
 esac

@@ -12,6 +12,7 @@
 #include "cli/output.h"
 #include "env/escape.h"
 #include "program/tester/import_measurements.h"
+#include "program/tester/previous_version.h"
 #include "program/tester/real_search.h"
 #include "real/application/duplicated_input.h"
 #include "real/application/known_failures.h"
@@ -48,7 +49,8 @@ class ApplicationTest {
     if (const Result<void> usable = check_search_options(); !usable) return tl::unexpected(usable.error());
     if (const Result<void> prepared = prepare(); !prepared) return tl::unexpected(prepared.error());
     if (request_.command != Command::kReplay) withdraw_measured_verdict(scenario_);
-    Result<real::FaultFreeOutcome> made = real::run_without_faults(scenario_, fault_free_settings(), *keeper_);
+    Result<real::FaultFreeOutcome> made =
+        real::run_without_faults(scenario_, fault_free_settings(archives_ ? &*archives_ : nullptr), *keeper_);
     if (!made) return tl::unexpected(made.error());
     fault_free_ = std::move(*made);
     remark += fault_free_.remark;
@@ -60,12 +62,14 @@ class ApplicationTest {
       if (!kept) return tl::unexpected(kept.error());
       fault_free_.scenario = std::move(*kept);
     }
+    if (const Result<void> compared = compare_with_previous(remark); !compared) return tl::unexpected(compared.error());
     scenario_ = fault_free_.scenario;
     for (scenarios::RunResult& run : fault_free_.suite.runs) run.command = origin();
     Result<scenarios::SuiteResult> suite =
         fault_free_.remark.empty() ? inject_faults(fault_free_.suite, remark) : fault_free_.suite;
     if (suite && fault_free_.remark.empty() && request_.command != Command::kReplay)
       next_step += leave_measurements(scenario_, fault_free_.records.steady.front(), *suite);
+    if (suite && comparison_) return scenarios::joined(std::move(*suite), std::move(*comparison_));
     return suite;
   }
 
@@ -89,8 +93,12 @@ class ApplicationTest {
 
   std::string origin() const {
     const bool by_default = defaults_to_virtual_time(scenario_);
-    return fmt::format("wavetank {} {}{}", request_.command == Command::kExplore ? "explore --real" : "test",
+    const real::ApplicationSpec* const application = real::application_of(scenario_);
+    const bool has_previous =
+        application != nullptr && !application->previous.empty() && request_.command != Command::kExplore;
+    return fmt::format("wavetank {} {}{}{}", request_.command == Command::kExplore ? "explore --real" : "test",
                        escape::shell(scenario_.path),
+                       has_previous ? " --previous " + escape::shell(application->previous) : "",
                        request_.real.wall_time                      ? " --wall-time"
                        : request_.real.deterministic && !by_default ? " --deterministic"
                                                                     : "");
@@ -122,15 +130,32 @@ class ApplicationTest {
     return {};
   }
 
-  real::FaultFreeSettings fault_free_settings() {
-    const auto run = [this](const real::FaultFreeBatch& wanted) {
+  /// Leaves a remark in `fault_free_` if no fault may follow.
+  Result<void> compare_with_previous(std::string& remark) {
+    if (spec() == nullptr || !spec()->previous_scenario || !fault_free_.remark.empty()) return {};
+    PreviousVersion& previous = previous_.emplace(request_, runs_, origin());
+    if (Result<void> learnt = previous.learn(fault_free_, fault_free_settings(nullptr)); !learnt) return learnt;
+    if (fault_free_.remark.empty() && scenario_.reproduces.mode.empty()) {
+      scenarios::SuiteResult compared = previous.compare(fault_free_);
+      if (compared.scenarios.front().failing > 0 && request_.max_fail <= 1)
+        fault_free_.remark = "No deploy was tried, because the results differ.\n";
+      // Merging would take the comparisons of two shards for one run with two results.
+      if (request_.shard.index == 1 || !fault_free_.remark.empty()) comparison_ = std::move(compared);
+    }
+    remark += fault_free_.remark;
+    return {};
+  }
+
+  /// `archives` may be null.
+  real::FaultFreeSettings fault_free_settings(const real::ClassArchives* archives) {
+    const auto run = [this, archives](const real::FaultFreeBatch& wanted) {
       RealBatch batch{.scenarios = {wanted.scenario},
                       .origin = origin(),
                       .preparatory = true,
                       .inputs = wanted.inputs,
                       .checked = searches(),
                       .longest_work = wanted.longest_work,
-                      .archives = archives_ ? &*archives_ : nullptr};
+                      .archives = archives};
       for (const auto& [seed, variant] : batch.inputs) batch.seeds.push_back(seed);
       return runs_.run(batch);
     };
@@ -196,6 +221,8 @@ class ApplicationTest {
   std::unique_ptr<real::ReferenceKeeper> keeper_;
   std::optional<real::ClassArchives> archives_;
   real::FaultFreeOutcome fault_free_{scenario_};
+  std::optional<PreviousVersion> previous_;
+  std::optional<scenarios::SuiteResult> comparison_;
 };
 
 /// The recorded seed comes first. After a change of the program, that seed is another run, and its pass proves little.

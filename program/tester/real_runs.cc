@@ -341,6 +341,7 @@ scenarios::SuiteResult RealRuns::run(const RealBatch& batch) {
   scenarios::SuiteObserver silent;
   const auto run = [&](const scenarios::Scenario& scenario, uint64_t seed) { return run_one(scenario, seed, batch); };
   scenarios::SuiteResult suite = scenarios::run_suite(batch.scenarios, suite_options(batch), run, silent);
+  if (batch.is_control) return suite;
   if (request_.command == Command::kReplay && !batch.preparatory && !suite.runs.empty())
     if (const Result<real::Record> record = record_of(suite.runs.front()))
       fmt::print("{}\n", real::full_timeline(*record, Time{} + replay_until_));
@@ -379,6 +380,12 @@ void RealRuns::note_budget(scenarios::SuiteResult& suite) {
 
 void RealRuns::keep_failure(const scenarios::Scenario& scenario, scenarios::RunResult& run, const std::string& origin,
                             const real::Record* record) {
+  std::optional<real::Record> reviewed;
+  if (const std::optional<real::ControlRun> control = on_failure_ ? on_failure_(scenario, run) : std::nullopt;
+      control && record != nullptr) {
+    record = &reviewed.emplace(*record);
+    reviewed->header.controls.push_back(*control);
+  }
   const bool tested = real::application_of(scenario) != nullptr || request_.real.testing;
   const auto test_command = [&](const std::string& path) {
     return fmt::format("wavetank test {}{}", escape::shell(path), real_options_text(request_.real));

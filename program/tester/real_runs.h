@@ -34,6 +34,7 @@ struct RealBatch {
   bool checked = true;                            ///< --check-determinism applies to it
   Duration longest_work = {};                     ///< as in real::ApplicationRun
   const real::ClassArchives* archives = nullptr;  ///< not null: they observe the JVMs of the first run
+  bool is_control = false;                        ///< it only explains another run, so its failure gets no reproducer
 
   real::InputVariant input_of(uint64_t seed) const {
     return inputs.contains(seed) ? inputs.at(seed) : real::InputVariant::kAsGiven;
@@ -60,6 +61,10 @@ class RealRuns {
   /// Gets the path and the scenario of each reproducer from now on. May be null.
   using ReproducerListener = std::function<void(const std::string&, const scenarios::Scenario&)>;
   void on_reproducer(ReproducerListener listener) { on_reproducer_ = std::move(listener); }
+  /// Gets each failure before it is kept, may add to its causes, and returns a control run for its record. May be null.
+  using FailureReview =
+      std::function<std::optional<real::ControlRun>(const scenarios::Scenario&, scenarios::RunResult&)>;
+  void on_failure(FailureReview review) { on_failure_ = std::move(review); }
 
   /// Starts the budget of one scenario's test. From then on, brokers start from a prepared state, and the requests to
   /// all services are seen.
@@ -99,6 +104,7 @@ class RealRuns {
   real::Learning learning_;
   FailureFolder failures_;
   ReproducerListener on_reproducer_;
+  FailureReview on_failure_;
   std::optional<scenarios::SuiteResult> baseline_;
   real::Spool spool_;
   io::Descriptor terminal_;  // standard error, which a run's own process does not inherit

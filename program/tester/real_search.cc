@@ -16,6 +16,7 @@
 #include "real/search/progress_file.h"
 #include "real/search/search.h"
 #include "real/search/trial_verdict.h"
+#include "real/spec/versions.h"
 #include "scenarios/suite/pool.h"
 #include "scenarios/suite/real_search.h"
 #include "scenarios/suite/verdict.h"
@@ -80,10 +81,13 @@ Result<real::SearchResult> resume_search(const Request& request, const real::Sea
   Result<real::ProgressFile> progress = real::ProgressFile::read(request.real.resume);
   if (!progress) return tl::unexpected(progress.error());
   io::release_input(request.real.resume);
-  const std::string fingerprint =
+  std::string fingerprint =
       fmt::format("{}/{}/{}/{}{}", real::fingerprint_of(*runs.experiment(subject.scenario)), build_identity(),
                   runs.options().kafka.version, request.real.deterministic ? "virtual" : "wall",
                   request.real.quick ? "/quick" : "");
+  if (const real::ApplicationSpec* const spec = real::application_of(subject.scenario);
+      spec != nullptr && spec->previous_scenario)
+    fingerprint += "/" + real::fingerprint_of(*runs.experiment(real::as_previous(subject.scenario)));
   settings.earlier = progress->faults_of(fingerprint);
   if (settings.earlier.empty())
     print_progress(request.real.resume +

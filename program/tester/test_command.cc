@@ -43,6 +43,7 @@ struct TestRequest {
   real::ApplicationSpec application;
   std::string flink_file;  ///< a jar or a script
   std::string file;
+  std::string previous;
   std::string install_recipe;
   std::string show_recipe;
   bool check = false;
@@ -128,6 +129,8 @@ void describe_test(CLI::App& command, TestRequest& own, Request& request, Option
       ->type_name("");
   describe_application(command, own);
   describe_flink_job(command, own);
+  add_text(command, "--previous", own.previous, "FILE",
+           "Compare with the version in this scenario, and try the deploy first; --quick then tries only that");
   command.add_flag("--check", own.check, "Only check that this machine has all that a test, or the scenario, needs");
   add_text(command, "--show-recipe", own.show_recipe, "NAME", "Print the built-in recipe of a service, to copy it");
   add_text(command, "--install-recipe", own.install_recipe, "NAME|FILE",
@@ -169,6 +172,7 @@ void describe_test(CLI::App& command, TestRequest& own, Request& request, Option
       "  wavetank test --input orders=sample.jsonl --flink job.jar --flink-config config.yaml\n"
       "  wavetank test --input orders=sample.jsonl --flink job.sql --flink-config deployment.yaml\n"
       "  wavetank test wavetank-test.yaml --html report.html\n"
+      "  wavetank test wavetank-test.yaml --quick --previous ../main/wavetank-test.yaml\n"
       "\n"
       "Exit codes:\n"
       "  0 passed   1 failed   2 usage or set-up error   3 internal error   4 not deterministic\n"
@@ -176,6 +180,8 @@ void describe_test(CLI::App& command, TestRequest& own, Request& request, Option
 }
 
 std::string check_test(const Request& request, const TestRequest& own) {
+  if (!own.previous.empty() && (request.paths.size() != 1 || !own.inputs.empty() || !own.flink_file.empty()))
+    return "--previous takes one scenario file as the new version";
   if (!own.install_flink.empty()) return request.paths.empty() ? "" : "--install-flink takes only a version";
   if (!own.install_recipe.empty() || !own.show_recipe.empty())
     return request.paths.empty() ? "" : "--install-recipe and --show-recipe take only a recipe";
@@ -300,6 +306,8 @@ int test_command_line(const Request& request, const TestRequest& own) {
 
 int run_test(Request request, const TestRequest& own) {
   request.real.testing = true;
+  if (!own.previous.empty())
+    request.settings.push_back("previous=" + std::filesystem::absolute(own.previous).lexically_normal().string());
   if (!own.show_recipe.empty()) return show_recipe(own.show_recipe);
   if (!own.install_recipe.empty()) return install_recipe(own.install_recipe);
   if (own.check && own.flink_file.empty() && !request.paths.empty()) return check_for_scenarios(request);

@@ -11,11 +11,14 @@
 #include "real/compare/awaited_results.h"
 #include "real/compare/hops.h"
 #include "real/compare/verdict.h"
+#include "real/deploy/causes.h"
+#include "real/deploy/verdict.h"
 #include "real/judge/client_facts.h"
 #include "real/kafka/servers.h"
 #include "real/progress/obstacles.h"
 #include "real/record/flow.h"
 #include "real/run/problems.h"
+#include "real/run/rollout.h"
 #include "real/samples/input_id.h"
 #include "real/samples/request_input.h"
 #include "real/samples/sample.h"
@@ -25,6 +28,7 @@
 #include "real/services/registry_service.h"
 #include "real/services/stores.h"
 #include "real/spec/engine.h"
+#include "real/spec/versions.h"
 #include "scenarios/text/reader.h"
 #include "scenarios/text/real_section.h"
 #include "wavetank/system.h"
@@ -77,7 +81,19 @@ class ApplicationExperiment final : public Experiment {
   std::vector<scenarios::Problem> problems(bool isolated) const override {
     if (std::vector<scenarios::Problem> unread = engine_->configuration_problems(); !unread.empty()) return unread;
     if (!spec_.recipe_problems.empty()) return recipe_problems_of(scenario());
+    if (!spec_.previous_problems.empty()) return spec_.previous_problems;
+    if (spec_.previous_scenario && !spec_.successor)
+      if (std::vector<scenarios::Problem> found = ApplicationExperiment(previous_alone(), run_).problems(isolated);
+          !found.empty())
+        return found;
     ProblemList problems(scenario());
+    if (has_deploy(scenario().faults) && !deploys()) {
+      problems.refuse("faults", "the fault `deploy` needs the previous version",
+                      "name its scenario in `previous`, or with --previous");
+      return problems.take();
+    }
+    if (deploys() && spec_.pace.given())
+      problems.refuse("pace", "a deploy is judged by the whole input", "remove `pace`");
     check_installations(spec_, problems);
     engine_->check(problems, isolated);
     if (std::error_code ignored; !std::filesystem::is_directory(spec_.directory, ignored))
@@ -134,17 +150,22 @@ class ApplicationExperiment final : public Experiment {
     setup.preload_settle = spec_.settle;
     if (spec_.kafka.enabled) setup.kafka = application_kafka(scenario(), spec_, setup, engine_->broker_needs());
     for (const ServiceSpec& service : spec_.services) {
-      RoleSetup& role = setup.roles.emplace_back(RoleSetup{service.name,
-                                                           {service.command, service.env, spec_.directory, true},
-                                                           service.ready,
-                                                           static_cast<uint16_t>(service.port),
-                                                           aliases_of(service)});
+      RoleSetup& role =
+          setup.roles.emplace_back(RoleSetup{service.name,
+                                             {service.command, service.env, spec_.shared_directory(), true},
+                                             service.ready,
+                                             static_cast<uint16_t>(service.port),
+                                             aliases_of(service)});
       if (!service.has_process()) role.http = {service.status, service.reply};
       role.relayed = !role.http;
-      apply_recipe(service, spec_.directory, setup);
+      apply_recipe(service, spec_.shared_directory(), setup);
     }
     add_programs(setup);
     engine_->add_to(setup);
+    if (deploys()) {
+      const ApplicationRun earlier{.passive = run_.previous ? run_.previous->passive : run_.passive};
+      add_previous_version(ApplicationExperiment(previous_alone(), earlier).setup(), spec_, setup);
+    }
     add_request_inputs(spec_, setup);
     std::vector<Alias> taken = setup.kafka.aliases;
     for (RoleSetup& role : setup.roles) {
@@ -194,7 +215,10 @@ class ApplicationExperiment final : public Experiment {
       if (service.schema_registry) outputs.insert(outputs.begin(), registry_service(site, role, spec_));
     }
     if (run_.longest_work > 0_s) outputs.push_back(watch_pace(site, run_.longest_work));
-    if (std::unique_ptr<Output> control = engine_->control(site)) outputs.push_back(std::move(control));
+    std::unique_ptr<Output> control = engine_->control(site);
+    auto* const handover = dynamic_cast<Handover*>(control.get());
+    if (control) outputs.push_back(std::move(control));
+    if (deploys()) outputs.push_back(std::make_unique<Rollout>(site, handover));
     return outputs;
   }
 
@@ -208,6 +232,14 @@ class ApplicationExperiment final : public Experiment {
     record.hops = run_.hops;
     record.header.controls = run_.controls;
     record.header.schemas = read_schemas(spec_).value_or(std::vector<TopicSchema>());
+    if (deploys() && run_.previous) add_previous_runs(*run_.previous, scenario(), record);
+  }
+
+  /// Both versions get the same order, so that a secret has the same mask in the results of either.
+  std::vector<scenarios::Scenario> versions() const override {
+    if (spec_.successor) return {*spec_.successor, scenario()};
+    if (spec_.previous_scenario) return {scenario(), as_previous(scenario())};
+    return {scenario()};
   }
 
   void fit_to_input(Record& record) const override {
@@ -248,7 +280,15 @@ class ApplicationExperiment final : public Experiment {
                                                       const std::vector<TracedResult>& results) const override {
     if (const std::optional<scenarios::FailureCause> cause = cause_in_duplicates(calls.record(), damaged))
       return {damaged.size(), *cause};
-    return causes_at_hops(spec_, calls, damaged, results);
+    return with_deploy_causes(calls, damaged, causes_at_hops(spec_, calls, damaged, results));
+  }
+
+  void judge_versions(const Calls& calls, const OutputJudgement& output, scenarios::RunResult& run) const override {
+    add_version_findings(scenario(), calls, output, run);
+  }
+
+  void explain_versions(const Calls& calls, scenarios::RunResult& run) const override {
+    add_version_causes(calls, run);
   }
 
   std::vector<TracedResult> results_between_programs(const Record& record) const override {
@@ -256,6 +296,14 @@ class ApplicationExperiment final : public Experiment {
   }
 
  private:
+  bool deploys() const { return spec_.previous_scenario && has_deploy(scenario().faults); }
+
+  scenarios::Scenario previous_alone() const {
+    scenarios::Scenario previous = as_previous(scenario());
+    previous.faults = {};
+    return previous;
+  }
+
   std::string directory_of(const ProgramSpec& program) const {
     return program.directory.empty() ? spec_.directory
                                      : (std::filesystem::path(spec_.directory) / program.directory).string();

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "real/compare/origins.h"
+#include "real/deploy/setup.h"
 #include "real/run/experiment.h"
 #include "real/spec/application.h"
 
@@ -20,6 +21,7 @@ struct ApplicationRun {
   std::set<std::string> passive = {};     ///< the programs that fetched nothing in that run
   std::vector<ControlRun> controls = {};  ///< what the burst has shown
   Duration longest_work = {};             ///< as for watch_pace(); 0s: the application may take any time
+  std::shared_ptr<const PreviousRuns> previous = {};  ///< null unless the scenario has `previous`
 };
 
 /// `scenario` must be an application's. It and `run` must outlive the experiment.

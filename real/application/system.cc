@@ -20,6 +20,7 @@
 #include "real/services/recipe_services.h"
 #include "real/spec/application.h"
 #include "real/spec/flink_files.h"
+#include "real/spec/versions.h"
 #include "scenarios/text/extends.h"
 #include "scenarios/text/field_list.h"
 #include "scenarios/text/fields.h"
@@ -132,6 +133,9 @@ class ApplicationSystem final : public System, public scenarios::SyntaxExtension
       overriding.entries.push_back(
           {"directory", overriding.line, overriding.column, {.kind = Node::Kind::kScalar, .text = "."}});
     rebase(scenarios::child_node(&overriding, "directory"));
+    if (Node* const previous = scenarios::child_node(&overriding, "previous");
+        previous != nullptr && previous->text != kNoPrevious)
+      rebase(previous);
     for (const char* key : {"inputs", "outputs"})
       if (Node* const topics = scenarios::child_node(&overriding, key))
         for (Node::Entry& topic : topics->entries) {
@@ -185,6 +189,11 @@ class ApplicationSystem final : public System, public scenarios::SyntaxExtension
     };
     report(load_recipes(spec));
     if (reader.reported() == 0) report(mistakes_in(spec));
+    if (spec.previous == kNoPrevious) spec.previous.clear();
+    if (reader.reported() == 0 && !spec.previous.empty()) {
+      spec.previous = (reading.folder() / spec.previous).lexically_normal();
+      load_previous(spec);
+    }
     if (const Node* const faults = reading.find("faults");
         faults != nullptr && reader.reported() == 0 && !spec.kafka.enabled)
       refuse_kafka_faults(*faults, roster(), reader);
@@ -215,6 +224,8 @@ class ApplicationSystem final : public System, public scenarios::SyntaxExtension
       write_items(option.name, service_options(), written.services, writer);
     } else if (option.name == "known_failures") {
       write_items(option.name, known_failure_options(), spec.known_failures, writer);
+    } else if (option.name == "previous") {
+      if (!spec.previous.empty()) writer.line(0, "previous: " + scenarios::yaml_text(writer.path_to(spec.previous)));
     } else if (option.name == "directory") {
       if (const std::string path = writer.path_to(spec.directory);
           std::filesystem::path(path).lexically_normal() != ".")
@@ -241,7 +252,7 @@ class ApplicationSystem final : public System, public scenarios::SyntaxExtension
     for (const InputSpec& input : spec.inputs) files.push_back(input.file);
     for_each_schema(spec, [&](const std::string& /*topic*/, const std::string& path) { files.push_back(path); });
     std::vector<ProgramSpec> programs = spec.all_programs();
-    programs.push_back(spec.setup);
+    programs.insert(programs.end(), {spec.setup, spec.deploy.migration});
     for (const ProgramSpec& program : programs)
       for (const std::string& word : program.command)
         files.push_back(std::filesystem::path(spec.directory) / program.directory / word);
@@ -249,10 +260,16 @@ class ApplicationSystem final : public System, public scenarios::SyntaxExtension
       for (const std::string& word : output.command) files.push_back(std::filesystem::path(spec.directory) / word);
     for (const ServiceSpec& service : spec.services)
       if (names_recipe_file(service.use)) files.push_back(std::filesystem::path(spec.directory) / service.use);
+    if (spec.previous_scenario) {
+      files.push_back(spec.previous);
+      std::ranges::move(scenarios::review_extension_of(*spec.previous_scenario)->input_files(),
+                        std::back_inserter(files));
+    }
     return files;
   }
   scenarios::InputCheck check_inputs(const scenarios::Scenario& scenario) const override {
     if (!spec.recipe_problems.empty()) return {.problems = recipe_problems_of(scenario)};
+    if (!spec.previous_problems.empty()) return {.problems = spec.previous_problems};
     if (!spec.flink.problems.empty()) return {.problems = spec.flink.problems};
     scenarios::InputCheck check = check_samples(spec);
     if (spec.flink.files != nullptr)
@@ -266,6 +283,7 @@ class ApplicationSystem final : public System, public scenarios::SyntaxExtension
   scenarios::SystemExpectations expectations() const override {
     scenarios::SystemExpectations asked{
         .guarantees = {"exactly-once", "at-least-once"}, .latency = spec.latency, .output_gap = spec.output_gap};
+    if (!spec.previous.empty()) asked.guarantees.emplace_back(kSameResults);
     if (spec.output_gap) asked.required_invariants.emplace_back("output-gap");
     if (spec.latency != faults::LatencyLimits{}) asked.required_invariants.emplace_back("latency");
     return asked;

@@ -7,6 +7,7 @@
 #include <set>
 
 #include "real/cause/known_patterns.h"
+#include "real/spec/versions.h"
 
 namespace wavetank::real {
 
@@ -17,11 +18,18 @@ std::span<const ApplicationCheck> application_checks() {
       {scenarios::kNeedlessDuplicates,
        "A result is written to a topic twice only after a replay or a failed request. `expect.accept` can allow more."},
       {scenarios::kNeedlessReplay,
-       "A worker that was told the committed offset does not read from below it and write those results again. "
+       "A worker that was told the committed offset does not read from below it and write those results again. Nor "
+       "does a deploy write those of committed input again. "
        "`expect.accept` can allow that."},
       {scenarios::kReordering,
        "Within each partition of an output, results first appear in the order of their input partition, if they do so "
        "without faults. `expect.accept` can allow another order."},
+      {kSameResults,
+       "Without faults, the new version has every result of the one in `previous`, with the same fields and values. "
+       "`deploy.accept` can allow a difference."},
+      {kRestoredState,
+       "After a deploy, a Flink job has an operator for all state of the version that it replaces. `deploy.accept` can "
+       "allow a loss."},
       {"ingest", "The input topics hold as many records as the brokers acknowledged."},
       {"convergence",
        "After the last fault, the application catches up, and stalls for at most `expect.converge_within`."},

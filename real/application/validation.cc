@@ -16,6 +16,7 @@
 #include "real/samples/request_input.h"
 #include "real/services/recipe.h"
 #include "real/spec/flink_files.h"
+#include "real/spec/versions.h"
 #include "scenarios/text/name.h"
 
 namespace wavetank::real {
@@ -46,7 +47,7 @@ class SpecReview {
     if (spec_.programs.empty() && !spec_.flink.given()) check_program({"workers"}, spec_.workers);
     if (!spec_.programs.empty() && !spec_.workers.command.empty())
       add({"workers"}, "a scenario has either `workers` or `programs`", "move this command into `programs`");
-    if (!spec_.setup.command.empty()) roles_.push_back(spec_.setup.name);
+    if (!spec_.setup.command.empty() || !spec_.deploy.migration.command.empty()) roles_.push_back(spec_.setup.name);
     for (const ProgramSpec& program : spec_.programs) {
       check_role({"programs", program.name}, "program");
       check_program({"programs", program.name}, program);
@@ -55,6 +56,8 @@ class SpecReview {
       add({"date"}, day.error().message);
     check_count({"kafka", "brokers"}, spec_.kafka.brokers);
     check_pairs({"setup", "env"}, spec_.setup.env);
+    check_pairs({"deploy", "migration", "env"}, spec_.deploy.migration.env);
+    std::ranges::move(deploy_mistakes(spec_), std::back_inserter(mistakes_));
     check_pairs({"kafka", "properties"}, spec_.kafka.properties);
     check_pairs({"clients"}, spec_.clients);
     check_addresses({"kafka", "addresses"}, spec_.kafka.addresses, aliases_of(spec_.kafka));

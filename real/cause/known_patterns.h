@@ -227,10 +227,33 @@ inline constexpr Pattern kUnflushedBuffer{
     "unflushed-buffer", "A checkpoint covered a record that was only in memory",
     "Let the sink write its buffer and wait for the acknowledgements in `flush` or `snapshotState`, or keep the buffer "
     "in Flink's state. A Kafka sink needs at least `DeliveryGuarantee.AT_LEAST_ONCE`; its default is `NONE`."};
+inline constexpr Pattern kChangedResults{
+    "changed-results", "The new version gives other results than the previous one, without any fault",
+    "If the change is intended, add the printed entries to `deploy.accept`. If a field differs from run to run, list "
+    "it under the output's `ignore`."};
+inline constexpr Pattern kRenamedGroup{
+    "renamed-group", "The version that took over did not use the offsets that the other had committed",
+    "Keep the consumer group's name. To rename it, stop all instances and copy the offsets to the new group in "
+    "`deploy.migration`; a rolling deploy cannot do that."};
+inline constexpr Pattern kStateLostAtDeploy{
+    "state-lost-at-deploy", "The version that took over did not continue from the other's state",
+    "Let the new version read the stored state in its previous format, and keep writing what the previous version "
+    "needs for a rollback. Otherwise convert the state in `deploy.migration`."};
+inline constexpr Pattern kFailedMigration{
+    "failed-migration", "The migration did not succeed on the previous version's data",
+    "Find the error in its log. It runs in the new scenario's `directory`, and must exit with 0."};
+inline constexpr Pattern kUnclaimedState{
+    kUnmappedState.name, "The job that took over has no operator for a part of the other's state",
+    "Give every operator a `uid()` before its first deploy, because a generated id changes with the job's graph. An "
+    "operator that is already deployed keeps its state with `setUidHash()` and its previous id."};
+inline constexpr Pattern kStatelessUpgrade{
+    "stateless-upgrade", "The deploy discarded the job's state",
+    "Set `upgradeMode` to `savepoint` or `last-state`. The default of Flink's Kubernetes operator is `stateless`."};
 
 /// Sorted by name.
 inline constexpr Pattern kKnownPatterns[] = {kAtLeastOnceSink,
                                              kBlockedOutput,
+                                             kChangedResults,
                                              kCrashLoop,
                                              kDeadCoordinator,
                                              kDroppedAtRebalance,
@@ -241,6 +264,7 @@ inline constexpr Pattern kKnownPatterns[] = {kAtLeastOnceSink,
                                              kEarlyReply,
                                              kUnconfirmedWrite,
                                              kExpiredTransaction,
+                                             kFailedMigration,
                                              kFreshIdempotencyKey,
                                              kIgnoredDiskError,
                                              kIgnoredSendFailure,
@@ -262,6 +286,7 @@ inline constexpr Pattern kKnownPatterns[] = {kAtLeastOnceSink,
                                              kOffsetOutsideTransaction,
                                              kOffsetReset,
                                              kOvertakenRetry,
+                                             kRenamedGroup,
                                              kRepeatedEffect,
                                              kRetriedEffect,
                                              kRedeliveredEffect,
@@ -271,6 +296,8 @@ inline constexpr Pattern kKnownPatterns[] = {kAtLeastOnceSink,
                                              kSkippedOnReplay,
                                              kStaleState,
                                              kStartAtEnd,
+                                             kStateLostAtDeploy,
+                                             kStatelessUpgrade,
                                              kUncheckpointedState,
                                              kUndeliveredAfterRestart,
                                              kUnfencedZombie,
@@ -278,6 +305,7 @@ inline constexpr Pattern kKnownPatterns[] = {kAtLeastOnceSink,
                                              kUnfinishedRebalance,
                                              kUnflushedBuffer,
                                              kUnmappedState,
+                                             kUnclaimedState,
                                              kUnreplicatedWrite,
                                              kUnsavedState,
                                              kUnsentOffsets,

@@ -31,7 +31,7 @@ FailedRequests::FailedRequests(const Record& record, const OutputReview& review)
       if (row.record->current) without_effect_.erase(input_of(output, row.fields));
     if (output.dead_letters) continue;
     const OutputComparison found =
-        compare_output(output.reference.contract, {output.reference.all, output.effects}, input_);
+        compare_output(output.reference.contract, {output.required(), output.effects}, input_);
     incomplete.insert(found.lost_inputs.begin(), found.lost_inputs.end());
     for (const ResultDifference& each : found.unexpected)
       rerouted_ |= !failed_.contains(input_.source_of(*each.found.back(), each.fields).value_or(SIZE_MAX));
@@ -123,7 +123,7 @@ bool FailedRequests::is_balance(const JudgedOutput& output, const std::string& c
 }
 
 std::vector<Row> FailedRequests::expected_of(const JudgedOutput& output) const {
-  std::vector<Row> rows = output.reference.all;
+  std::vector<Row> rows = output.required();
   if (!without_effect_.empty() && !obscures(output))
     std::erase_if(rows, [&](const Row& row) { return without_effect_.contains(input_of(output, row.fields)); });
   return rows;

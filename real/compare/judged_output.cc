@@ -4,7 +4,9 @@
 #include <algorithm>
 #include <array>
 
+#include "real/compare/mixed_versions.h"
 #include "real/compare/verdict.h"
+#include "real/record/versions.h"
 
 namespace wavetank::real {
 
@@ -12,6 +14,14 @@ OutputReview::OutputReview(const ApplicationSpec& spec, const Record& record) : 
   std::map<std::string, Stream::Kind> names;
   for (const Stream& stream : record.streams)
     if (stream.kind != Stream::Kind::kInput) names.emplace(stream.name, stream.kind);
+  if (has_deploy(record) && !record.previous.empty()) {
+    versions_ = std::make_shared<const MixedVersions>(record, input_);
+    // The comparison of the versions reports an output that only the previous one writes.
+    for (const Stream& earlier : record.previous) {
+      const auto is_reference = [&](const Stream& each) { return each.reference != 0 && each.name == earlier.name; };
+      if (std::ranges::none_of(record.streams, is_reference)) names.erase(earlier.name);
+    }
+  }
   for (const auto& [name, kind] : names)
     if (const OutputSpec output_spec = spec.output(name); output_spec.guarantee != "none")
       add(output_spec, kind, record);
@@ -37,6 +47,12 @@ void OutputReview::add(const OutputSpec& stated, Stream::Kind kind, const Record
 }
 
 JudgedOutput OutputReview::read(const OutputSpec& stated, const std::array<const Stream*, 3>& streams) const {
+  // Any number of dead letters is allowed, so they need not be those of one version.
+  if (versions_ == nullptr || stated.dead_letters == true) return read_new(stated, streams);
+  return versions_->read(stated, [&](const OutputSpec& each) { return read_new(each, streams); });
+}
+
+JudgedOutput OutputReview::read_new(const OutputSpec& stated, const std::array<const Stream*, 3>& streams) const {
   JudgedOutput output{stated,      stated,      *streams[0],
                       *streams[1], *streams[2], learn_reference({*streams[1], *streams[2], input_, header_}, stated)};
   output.effects = output.reference.reader.read(output.observed);
@@ -84,7 +100,7 @@ std::set<size_t> OutputReview::inputs_without_result() const {
       return output.reference.contract.cause_of(row.fields, input_).value_or(SIZE_MAX);
     };
     std::set<size_t> missing_causes;
-    for (const Row& row : output.reference.all) missing_causes.insert(cause(row));
+    for (const Row& row : output.required()) missing_causes.insert(cause(row));
     for (const Row& row : output.effects.rows) missing_causes.erase(cause(row));
     all.merge(missing_causes);
   }

@@ -3,6 +3,8 @@
 
 #include <array>
 #include <deque>
+#include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -22,7 +24,13 @@ struct JudgedOutput {
   bool has_reference = false;  ///< it had results, or existed, in a run without faults
   bool dead_letters = false;   ///< stated, or by its name and its content
   TermSource guarantee_source = TermSource::kDefault;
+  // Only a run with a deploy has these. See MixedVersions.
+  std::optional<std::vector<Row>> mixed = {};  ///< for each input, the reference's rows of the version that took it
+  std::string version_doubt = {};              ///< why some results cannot be judged; "": all can
+  std::vector<std::string> version_caveats = {};
 
+  /// What the run must have written.
+  const std::vector<Row>& required() const { return mixed ? *mixed : reference.all; }
   bool exactly_once() const { return spec.guarantee == "exactly_once"; }
 };
 
@@ -35,6 +43,8 @@ struct DeadLetters {
   /// Topics for dead letters by their name, with a new record whose input is not known to lack a result.
   std::vector<std::string> unexplained_topics;
 };
+
+class MixedVersions;
 
 class OutputReview {
  public:
@@ -49,6 +59,7 @@ class OutputReview {
 
  private:
   JudgedOutput read(const OutputSpec& stated, const std::array<const Stream*, 3>& streams) const;
+  JudgedOutput read_new(const OutputSpec& stated, const std::array<const Stream*, 3>& streams) const;
   void add(const OutputSpec& stated, Stream::Kind kind, const Record& record);
   std::set<size_t> inputs_without_result() const;
   std::vector<std::optional<size_t>> further_sources(const JudgedOutput& output) const;
@@ -56,6 +67,7 @@ class OutputReview {
 
   const RecordHeader& header_;
   InputIndex input_;
+  std::shared_ptr<const MixedVersions> versions_;  // null without a deploy
   std::deque<Stream> empty_;
   std::deque<JudgedOutput> outputs_;
 };

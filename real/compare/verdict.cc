@@ -20,6 +20,7 @@
 #include "real/compare/store_coverage.h"
 #include "real/compare/tracing.h"
 #include "real/judge/controls.h"
+#include "real/record/versions.h"
 #include "scenarios/stall_waiver.h"
 
 namespace wavetank::real {
@@ -56,6 +57,7 @@ class Verdicts {
       judgement_.missing += found.lost.size() + found.lower.size() + found.impossible.size() + found.changed.size();
     if (output.dead_letters) return;
     add_times(output);
+    if (has_deploy(record_)) add_repeated(output, found);
     std::ranges::move(traced_results(output, input_), std::back_inserter(judgement_.results));
     std::ranges::copy(found.lost_inputs, std::back_inserter(judgement_.lost));
     std::ranges::copy(found.wrong_inputs, std::back_inserter(judgement_.wrong));
@@ -105,6 +107,8 @@ class Verdicts {
       self_test_lines_.push_back(fmt::format("{}: {}.", name, self_test.line));
     if (!self_test.blind_spot.empty())
       finding.waivers.push_back(fmt::format("{} cannot be judged: {}", name, self_test.blind_spot));
+    if (!output.version_doubt.empty()) finding.waivers.push_back(output.version_doubt);
+    std::ranges::copy(output.version_caveats, std::back_inserter(run_.caveats));
     std::vector<std::string> parts;
     if (output.reference.doubt.empty() && output.observed.unreadable.empty() && !requests_.obscures(output))
       for (const Ruling& ruling : weighed_rulings(output, found, finding)) {
@@ -224,6 +228,14 @@ class Verdicts {
             fmt::format("the topic {} got further input records under the fault. If it takes records that the "
                         "application gave up on, set `dead_letters: true` for it, and otherwise `dead_letters: false`",
                         topic));
+  }
+
+  void add_repeated(const JudgedOutput& output, const OutputComparison& found) {
+    for (const Differences* kind : {&found.duplicated, &found.higher, &found.unexpected})
+      for (const ResultDifference& each : *kind) {
+        const std::vector<size_t> inputs = output.reference.contract.inputs_of(each.fields, input_);
+        judgement_.repeated.insert(inputs.begin(), inputs.end());
+      }
   }
 
   void add_times(const JudgedOutput& output) {

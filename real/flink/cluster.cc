@@ -24,8 +24,10 @@
 #include "real/flink/settings.h"
 #include "real/flink/sql_job.h"
 #include "real/host/process.h"
+#include "real/run/rollout.h"
 #include "real/run/site.h"
 #include "real/spec/flink_files.h"
+#include "real/spec/versions.h"
 #include "wavetank/codec.h"
 
 namespace wavetank::real {
@@ -72,12 +74,41 @@ EventReader flink_event_reader(bool job_manager) {
   };
 }
 
-class FlinkControl final : public Output, private BuiltInServer {
+/// Both versions run on the TaskManagers of the new one, and have high availability only if that has.
+ApplicationSpec fitted_previous_job(const ApplicationSpec& current) {
+  ApplicationSpec previous = *application_of(*current.previous_scenario);
+  FlinkFacts& facts = previous.flink.facts;
+  const uint32_t taskmanagers = current.flink.facts.taskmanagers;
+  facts.slots = (facts.slots * facts.taskmanagers + taskmanagers - 1) / taskmanagers;
+  facts.taskmanagers = taskmanagers;
+  facts.high_availability &= current.flink.facts.high_availability;
+  if (!facts.high_availability)
+    std::erase_if(previous.flink.settings,
+                  [](const auto& each) { return each.first.starts_with("high-availability"); });
+  return previous;
+}
+
+/// As a path of the file system `store:`; "" if that has no complete checkpoint. A restored job goes on counting.
+std::string latest_stored_checkpoint(const std::filesystem::path& store) {
+  std::pair<uint64_t, std::string> latest;
+  for (const auto& entry : std::filesystem::recursive_directory_iterator(store)) {
+    const std::filesystem::path folder = entry.path().parent_path();
+    const std::string name = folder.filename();
+    if (uint64_t number = 0;
+        entry.path().filename() == "_metadata" && name.starts_with("chk-") && parse_option(name.substr(4), number))
+      latest = std::max(latest, {number, "store:/" + folder.lexically_relative(store).string()});
+  }
+  return latest.second;
+}
+
+/// A deploy is a rescale in which the job's files change too.
+class FlinkControl final : public Output, public Handover, private BuiltInServer {
  public:
-  FlinkControl(Site& site, const FlinkSpec& spec, const faults::FaultPlan& plan)
-      : site_(site), facts_(with_rescale_slots(spec.facts, plan)), own_threshold_(own_inline_threshold(spec)) {
+  FlinkControl(Site& site, const ApplicationSpec& spec, const faults::FaultPlan& plan)
+      : site_(site), plan_(plan), new_(spec) {
+    if (spec.previous_scenario && has_deploy(plan)) previous_ = fitted_previous_job(spec);
     std::filesystem::create_directory(folder_);
-    write_job_files(spec, site.setup.role_of(coordinator_)->command.directory);
+    use(Version::kPrevious);
     site.cluster.set_server(store_, this);
     site.cluster.on_message = [this](const Message& message) {
       rescales_.push_back(wavetank::decode<uint32_t>(message.head).value());
@@ -88,7 +119,7 @@ class FlinkControl final : public Output, private BuiltInServer {
   void poll() override {
     if (const NodeState state = site_.cluster.state(store_); std::exchange(store_state_, state) != state)
       write("state", state == NodeState::kUp ? "" : state == NodeState::kDown ? "down" : "paused");
-    if (site_.activity().process(coordinator_).finished) site_.cluster.launch(coordinator_);
+    if (site_.activity().process(coordinator_).finished && handover_ == 0) site_.cluster.launch(coordinator_);
     if (const uint32_t current = site_.cluster.incarnation(coordinator_);
         std::exchange(incarnation_, current) != current && requested_ > resumed_ &&
         !contents_of(folder_ / fmt::format("savepoint-{}", requested_)).empty())
@@ -96,6 +127,33 @@ class FlinkControl final : public Output, private BuiltInServer {
     if (requested_ > resumed_ || requested_ == rescales_.size()) return;
     const uint32_t parallelism = rescales_[requested_++];
     write(fmt::format("rescale-{}", requested_), std::to_string(parallelism));
+  }
+
+  /// Only a savepoint needs the running job. The operator deletes the pods for the other upgrade modes.
+  bool suspend(Version to) override {
+    if (handover_ == 0) {
+      if (resumed_ < rescales_.size()) return false;
+      rescales_.push_back(version(to).flink.facts.parallelism);
+      handover_ = rescales_.size();
+      if (upgrade_mode() != "savepoint") ++requested_;
+    }
+    return upgrade_mode() != "savepoint" || (!contents_of(folder_ / fmt::format("savepoint-{}", handover_)).empty() &&
+                                             !site_.activity().process(coordinator_).running);
+  }
+
+  void resume(Version to) override {
+    const size_t number = std::exchange(handover_, 0);
+    use(to);
+    write(fmt::format("deploy-{}", number), "yes");
+    if (upgrade_mode() == "savepoint") return;
+    const std::string checkpoint = upgrade_mode() == "last-state" ? latest_stored_checkpoint(folder_) : "";
+    if (upgrade_mode() == "stateless")
+      site_.recorder.add({site_.now(), coordinator_, ProcessEvent::Kind::kMarked, std::string(kStatelessMark)});
+    else if (checkpoint.empty())
+      abandon("the upgrade mode last-state found no checkpoint in a shared folder",
+              "set execution.checkpointing.dir, and deploy after the first checkpoint");
+    write(fmt::format("rescale-{}", number), std::to_string(rescales_.at(number - 1)));
+    write(fmt::format("savepoint-{}", number), checkpoint.empty() ? "none" : checkpoint);
   }
 
   void describe_waiting(ProgressSurvey& survey) const override {
@@ -120,13 +178,29 @@ class FlinkControl final : public Output, private BuiltInServer {
   void set_stopped(bool /*stopped*/) override {}
   RecordHeader& header() { return site_.recorder.record().header; }
 
+  const ApplicationSpec& version(Version which) const {
+    return which == Version::kPrevious && previous_ ? *previous_ : new_;
+  }
+  const std::string& upgrade_mode() const { return new_.flink.facts.upgrade_mode; }
+
+  void use(Version which) {
+    const ApplicationSpec& spec = version(which);
+    const FlinkFacts earlier = std::exchange(facts_, with_rescale_slots(spec.flink.facts, plan_));
+    if (compared_)
+      std::tie(facts_.checkpoint_timeout, facts_.restart_delay) =
+          std::tie(earlier.checkpoint_timeout, earlier.restart_delay);
+    own_threshold_ = own_inline_threshold(spec.flink);
+    write_job_files(spec.flink, spec.directory);
+  }
+
   void write(const std::string& name, const std::string& text) const {
     if (const Result<void> written = io::write_file(folder_ / name, text); !written) abandon(written.error().message);
   }
 
   /// What the launcher reads. Each item of a file ends in a zero byte.
   void write_job_files(const FlinkSpec& spec, const std::string& directory) {
-    FlinkClusterSettings settings = flink_cluster_settings(spec, facts_, header().flink_version);
+    const FlinkRuntimeFiles files = find_flink_for(spec, directory).value_or(FlinkRuntimeFiles());
+    FlinkClusterSettings settings = flink_cluster_settings(spec, facts_, files.flink.version);
     if (spec.is_python())
       settings.values["python.executable"] = find_pyflink(spec, directory).value_or(PyFlink()).executable;
     std::string text;
@@ -149,7 +223,7 @@ class FlinkControl final : public Output, private BuiltInServer {
     for (const std::string& field : ignored_flink_fields(spec)) changes.push_back(field + " (ignored)");
     if (lower_case(spec.setting(kRestartsFailedJob)) == "true")
       std::ranges::replace(changes, std::string(kRestartsFailedJob), fmt::format("{} (now false)", kRestartsFailedJob));
-    std::vector<std::string> jars = find_flink_for(spec, directory).value_or(FlinkRuntimeFiles()).libraries;
+    std::vector<std::string> jars = files.libraries;
     jars.insert(jars.begin(), flink_job_files(spec, directory).front());
     header().flink_facts = flink_connectors_in(jars);
   }
@@ -205,7 +279,10 @@ class FlinkControl final : public Output, private BuiltInServer {
   }
 
   Site& site_;
-  FlinkFacts facts_;  // with the timers of the submitted job
+  const faults::FaultPlan& plan_;
+  const ApplicationSpec& new_;
+  std::optional<ApplicationSpec> previous_;  // none without a deploy
+  FlinkFacts facts_;                         // with the timers of the submitted job
   std::string own_threshold_;
   std::filesystem::path folder_ = site_.shared_folder() / ".flink-store";
   NodeId coordinator_ = site_.setup.roster.nodes_of("coordinator").at(0);
@@ -214,6 +291,7 @@ class FlinkControl final : public Output, private BuiltInServer {
   std::vector<uint32_t> rescales_;  // the parallelism of each
   size_t requested_ = 0;
   size_t resumed_ = 0;
+  size_t handover_ = 0;       // the number of the rescale that is a deploy, while it is under way
   uint32_t incarnation_ = 0;  // of the JobManager
   uint32_t early_restarts_ = 0;
   bool compared_ = false;
@@ -288,7 +366,7 @@ std::vector<std::string> move_flink(const Command& manager, const MoveFolder& mo
   return variables;
 }
 
-std::unique_ptr<Output> flink_control(Site& site, const FlinkSpec& spec, const faults::FaultPlan& plan) {
+std::unique_ptr<Output> flink_control(Site& site, const ApplicationSpec& spec, const faults::FaultPlan& plan) {
   return std::make_unique<FlinkControl>(site, spec, plan);
 }
 

@@ -7,7 +7,7 @@
 
 #include "faults/plan.h"
 #include "real/run/experiment.h"
-#include "real/spec/flink.h"
+#include "real/spec/application.h"
 
 namespace wavetank::real {
 
@@ -17,8 +17,9 @@ void add_flink_roles(const FlinkSpec& spec, const std::string& directory, Setup&
 /// Returns the variables with which flink_command() finds the first two again.
 std::vector<std::string> move_flink(const Command& manager, const MoveFolder& move);
 
-/// Configures the cluster of `site`, and carries out a `rescale` and the storage's faults. It holds no results.
-std::unique_ptr<Output> flink_control(Site& site, const FlinkSpec& spec, const faults::FaultPlan& plan);
+/// Configures the cluster of `site`, and carries out a `rescale` and the storage's faults. It holds no results, and is
+/// the Handover of a deploy. The references must outlive it.
+std::unique_ptr<Output> flink_control(Site& site, const ApplicationSpec& spec, const faults::FaultPlan& plan);
 
 /// A run is abandoned if the job's code overrides a setting on which its input or its slots depend. These are the
 /// properties that its `problem` then asks for; otherwise there are none.

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <fstream>
 
+#include "faults/deploy.h"
 #include "real/flink/addresses.h"
 #include "real/flink/cluster.h"
 #include "real/flink/job.h"
@@ -42,6 +43,12 @@ class FlinkEngine final : public Engine {
       problems.refuse("flink", "the nodes of a Flink cluster need networks of their own", "remove --no-isolation");
     for (const scenarios::Problem& each : unreadable_flink_jars(spec_))
       problems.refuse("flink", each.message, each.hint);
+    for (const faults::Fault& fault : plan_.faults)
+      for (const Setting& argument : fault.arguments)
+        if (fault.kind == faults::kDeploy && argument.key == "way" && argument.values.at(0) != faults::kStopStart)
+          problems.refuse("faults",
+                          fmt::format("fault {}: a Flink job is deployed as a whole, by its upgrade mode", fault.id),
+                          "write `deploy: stop-start`");
   }
 
   /// Flink's Kafka sink stamps its results with their event time, and its default timeout is above the brokers' limit.
@@ -68,7 +75,7 @@ class FlinkEngine final : public Engine {
     if (flink.facts.high_availability) flink.properties.emplace_back("high-availability.type=zookeeper");
   }
 
-  std::unique_ptr<Output> control(Site& site) const override { return flink_control(site, spec_.flink, plan_); }
+  std::unique_ptr<Output> control(Site& site) const override { return flink_control(site, spec_, plan_); }
 
  private:
   const ApplicationSpec& spec_;

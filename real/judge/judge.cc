@@ -190,6 +190,7 @@ Result<CheckedData> check_data(const OutputJudge& experiment, const Calls& calls
   CheckedData data{std::move(*output)};
   review_of(calls.record()).doubt_damage(calls.record(), data.output.damaged, run);
   data.damage = judge_strictly(experiment.scenario(), calls, data.output, run);
+  experiment.judge_versions(calls, data.output, run);
   for (const Finding& finding : run.findings) data.checks.push_back(finding.invariant);
   if (!calls.record().header.inputs.empty()) run.findings.push_back(check_input_count(calls.record()));
   return data;
@@ -283,6 +284,7 @@ scenarios::RunResult judge(const OutputJudge& experiment, const Record& record, 
   conclude_with_controls(header.controls, run);
   run.real->causes =
       causes_of({experiment, calls, output.results, data->damage, data->checks, obstacle, patterns}, run);
+  experiment.explain_versions(calls, run);
   if (!run.real->causes.empty()) run.real->cause = run.real->causes.front();
   return run;
 }

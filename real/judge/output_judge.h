@@ -1,6 +1,7 @@
 // OutputJudge: the part of the verdict that differs between jobs and applications.
 #pragma once
 
+#include <set>
 #include <vector>
 
 #include "real/cause/damage.h"
@@ -20,6 +21,7 @@ struct OutputJudgement {
   std::vector<size_t> wrong = {};           ///< likewise
   SinkTimes times_without_faults = {};      ///< of the first reference run, if there is one
   std::vector<DamagedResult> damaged = {};  ///< if the verdict describes them; it then replaces `lost` and `wrong`
+  std::set<size_t> repeated = {};           ///< in a deploy: the input records that have more results than they should
 };
 
 class OutputJudge {
@@ -39,6 +41,11 @@ class OutputJudge {
                                                               const std::vector<TracedResult>& results) const;
   /// The records in the topics between programs that name their input. An account follows an input through them.
   virtual std::vector<TracedResult> results_between_programs(const Record& /*record*/) const { return {}; }
+  /// Adds the checks that concern two versions, after all other findings about the output.
+  virtual void judge_versions(const Calls& /*calls*/, const OutputJudgement& /*output*/,
+                              scenarios::RunResult& /*run*/) const {}
+  /// Gives those checks their causes, after all other causes were found.
+  virtual void explain_versions(const Calls& /*calls*/, scenarios::RunResult& /*run*/) const {}
 
  private:
   const scenarios::Scenario& scenario_;

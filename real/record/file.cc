@@ -103,6 +103,7 @@ class RecordParser {
       return (is_node(event.node) || event.kind == ProcessEvent::Kind::kInputBegan) && ascends(record_.events);
     }
     if (kind == "stream" || kind == "hop") stream_ = &append(kind == "hop" ? record_.hops : record_.streams, json);
+    if (kind == "previous") stream_ = &append(record_.previous, json);
     // Releases before 0.5 kept the colour codes.
     if (kind == "log")
       for (scenarios::LogLine& line : append(record_.logs, json).lines) line.text = without_colours(line.text);
@@ -142,9 +143,10 @@ std::string record_text(const Record& record) {
   for (const ProcessEvent& event : record.events) append_entry(text, "event", event);
   for (const DiskEvent& event : record.disks) append_entry(text, "disk", event);
   for (const Exchange& exchange : record.exchanges) append_entry(text, "exchange", exchange);
-  for (const std::vector<Stream>* streams : {&record.streams, &record.hops})
+  for (const auto& [kind, streams] :
+       {std::pair("stream", &record.streams), std::pair("hop", &record.hops), std::pair("previous", &record.previous)})
     for (const Stream& stream : *streams) {
-      append_entry(text, streams == &record.hops ? "hop" : "stream",
+      append_entry(text, kind,
                    Stream{stream.name, stream.kind, stream.log_append_time, stream.transactional, stream.unreadable,
                           stream.reference});
       for (const StoredRecord& stored : stream.records) append_stored(text, stored);

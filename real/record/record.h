@@ -251,11 +251,21 @@ struct ControlRun {
     kBurst,      ///< without a fault, half of the input came at once
     kSlowInput,  ///< without a fault, the input was as slow as in this run
     kReplay,     ///< the same plan and seed in virtual time; it passes if it repeats this run exactly
+    kPrevious,   ///< the same plan with only the previous version; it passes unless it fails with the same cause
   };
-  BOOST_DESCRIBE_NESTED_ENUM(Kind, kBurst, kSlowInput, kReplay)
+  BOOST_DESCRIBE_NESTED_ENUM(Kind, kBurst, kSlowInput, kReplay, kPrevious)
   Kind kind = Kind::kBurst;
   bool passed = false;
-  std::string note = {};  ///< how a replay differed; otherwise the output that changed, or "" for any
+  /// How a replay differed, or a sentence on the previous version; otherwise the output that changed, or "" for any.
+  std::string note = {};
+};
+
+/// What the scenario and the fault-free runs of the previous version say of one of its outputs.
+struct PreviousOutput {
+  std::string name;
+  std::vector<std::string> ignore = {};
+  std::vector<std::string> identity = {};
+  bool exactly_once = false;
 };
 
 /// What the run was. The file has it on its first line.
@@ -282,6 +292,8 @@ struct RecordHeader {
   std::vector<scenarios::ClientFact> flink_facts = {};  ///< the versions of the job's connectors
   /// What an engine's processes have measured of the user's job, for its import. Each value is JSON.
   std::vector<scenarios::ClientFact> measurements = {};
+  std::vector<PreviousOutput> previous_outputs = {};  ///< empty unless the run involves two versions
+  std::vector<std::string> accepted_changes = {};     ///< the entries of `deploy.accept` that are for this change
 };
 
 struct TimeSpan {
@@ -307,6 +319,8 @@ struct Record {
   /// The topics that one program writes and another reads. They show where a result went wrong, and decide no verdict.
   std::vector<Stream> hops = {};
   std::vector<DiskEvent> disks = {};
+  /// The references of the previous version, if the run deploys or compares two versions.
+  std::vector<Stream> previous = {};
 
   /// Of this run, not of a reference; null if there is none.
   const Stream* stream(std::string_view name, bool input) const;
@@ -354,12 +368,15 @@ BOOST_DESCRIBE_STRUCT(Ending, (), (input_ended, healed, caught_up, ended, survey
 BOOST_DESCRIBE_STRUCT(StrictOutputs, (), (ordered, without_duplicates))
 BOOST_DESCRIBE_STRUCT(TopicSchema, (), (topic, text))
 BOOST_DESCRIBE_STRUCT(ControlRun, (), (kind, passed, note))
+BOOST_DESCRIBE_STRUCT(PreviousOutput, (), (name, ignore, identity, exactly_once))
 BOOST_DESCRIBE_STRUCT(RecordHeader, (),
                       (scenario, path, seed, kafka_version, began_unix_ms, query, nodes, inputs, parallel_runs,
                        longest_stall, strict, schemas, digest, preloaded, flink_version, checkpoint_interval,
-                       replaced_settings, unknown_calls, controls, flink_facts, measurements))
+                       replaced_settings, unknown_calls, controls, flink_facts, measurements, previous_outputs,
+                       accepted_changes))
 BOOST_DESCRIBE_STRUCT(TimeSpan, (), (from, to))
 BOOST_DESCRIBE_STRUCT(FaultOutcome, (), (ledger, disrupted, lanes))
-BOOST_DESCRIBE_STRUCT(Record, (), (header, input, streams, events, exchanges, faults, ending, logs, hops, disks))
+BOOST_DESCRIBE_STRUCT(Record, (),
+                      (header, input, streams, events, exchanges, faults, ending, logs, hops, disks, previous))
 
 }  // namespace wavetank::real

@@ -7,8 +7,8 @@
 #include "env/check.h"
 #include "real/host/shared_value.h"
 #include "real/judge/judge.h"
-#include "real/record/secrets.h"
 #include "real/run/real_keys.h"
+#include "real/run/run_secrets.h"
 #include "supervisor/supervisor.h"
 
 namespace wavetank::real {
@@ -78,7 +78,7 @@ void BranchedRun::run(const Experiment& first, std::span<const scenarios::Scenar
                       const RealOptions& options) const {
   CHECK(scenarios.size() <= kMostScenarios);
   const Setup setup = first.setup();
-  const Secrets secrets(first.scenario());
+  const RunSecrets secrets(first);
   std::vector<RunPlan> plans;
   PlanGroup all;
   for (const scenarios::Scenario* scenario : scenarios) {
@@ -121,7 +121,7 @@ std::vector<BranchedRun::Ending> BranchedRun::take_endings() {
 RealOutcome judge_branch(const Experiment& experiment, Record record) {
   Record prepared_record;
   experiment.prepare(prepared_record);
-  Secrets(experiment.scenario()).hide(prepared_record);
+  RunSecrets(experiment).hide(prepared_record);
   record.header.scenario = std::move(prepared_record.header.scenario);
   scenarios::RunResult result = judge(experiment, record);
   return {std::move(result), std::move(record)};

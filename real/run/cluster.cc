@@ -49,14 +49,28 @@ ProcessCluster::ProcessCluster(const World& world, std::vector<ProtocolStep> ste
 void ProcessCluster::add_process(const NodePlace& node, Command command, std::vector<std::string> variables) {
   specs_.push_back({.name = node.name, .role = node.role, .index = node.index, .zone = node.zone});
   CHECK(node.id == nodes_.size(), "nodes are added in the order of the roster");
-  Node& node_entry = nodes_.emplace_back();
-  if (command.arguments.empty()) return;
+  nodes_.emplace_back().process = create_process(node, std::move(command), std::move(variables));
+}
+
+void ProcessCluster::add_other_version(const NodePlace& node, Command command, std::vector<std::string> variables) {
+  nodes_.at(node.id).other = create_process(node, std::move(command), std::move(variables));
+}
+
+void ProcessCluster::switch_version(NodeId node) {
+  CHECK(has_ended(node), "the late exit of one version would be taken for that of the other");
+  std::swap(nodes_[node].process, nodes_[node].other);
+  nodes_[node].retired = false;
+}
+
+std::unique_ptr<NodeProcess> ProcessCluster::create_process(const NodePlace& node, Command command,
+                                                            std::vector<std::string> variables) {
+  if (command.arguments.empty()) return nullptr;
   const auto printed = [this, id = node.id](std::string_view bytes) {
     for (const std::string& line : nodes_[id].log.add(bytes, world_.loop.now(), whole_logs_))
       watcher_.logged(id, now(), line);
   };
   const auto exited = [this, id = node.id](const ProcessEnding& ending) { note_exit(id, ending); };
-  node_entry.process = world_.processes.create(node, {std::move(command), std::move(variables), printed, exited});
+  return world_.processes.create(node, {std::move(command), std::move(variables), printed, exited});
 }
 
 void ProcessCluster::note_exit(NodeId node, const ProcessEnding& ending) {
@@ -72,7 +86,7 @@ void ProcessCluster::annotate(NodeId node, const std::string& text) const {
 std::vector<scenarios::ProcessLog> ProcessCluster::logs() const {
   std::vector<scenarios::ProcessLog> all;
   for (NodeId node = 0; node < nodes_.size(); ++node)
-    if (nodes_[node].process) all.push_back(nodes_[node].log.log(specs_[node].name, origin_));
+    if (nodes_[node].process || nodes_[node].other) all.push_back(nodes_[node].log.log(specs_[node].name, origin_));
   return all;
 }
 

@@ -51,6 +51,12 @@ class ProcessCluster final : public Cluster, private RelayRules {
 
   /// In the order of the roster. A node with neither a command nor a server stays down, so no fault can hit it.
   void add_process(const NodePlace& node, Command command, std::vector<std::string> variables);
+  /// Gives a node a second command, which shares its folders and its log. Before any process starts.
+  void add_other_version(const NodePlace& node, Command command, std::vector<std::string> variables);
+  /// The next start runs the node's other command, also if the node was retired. It must have ended.
+  void switch_version(NodeId node);
+  /// Whether the node is down, and the exit of its process has been seen.
+  bool has_ended(NodeId node) const { return state(node) == NodeState::kDown && !nodes_[node].running; }
   /// `server` must outlive the cluster's last step.
   void set_server(NodeId node, BuiltInServer* server) { nodes_.at(node).server = server; }
   void add_route(Route route) { relay_.add(std::move(route)); }
@@ -125,6 +131,7 @@ class ProcessCluster final : public Cluster, private RelayRules {
  private:
   struct Node {
     std::unique_ptr<NodeProcess> process;  ///< null if it has no command
+    std::unique_ptr<NodeProcess> other;    ///< of the version that it does not run; likewise
     LogTail log;
     BuiltInServer* server = nullptr;
     NodeState state = NodeState::kDown;
@@ -145,6 +152,8 @@ class ProcessCluster final : public Cluster, private RelayRules {
   };
 
   [[noreturn]] static void only_simulated() { abandon("a fault needs an operation that only the simulator has"); }
+  std::unique_ptr<NodeProcess> create_process(const NodePlace& node, Command command,
+                                              std::vector<std::string> variables);
   NodeId client_at(const Endpoint& peer, bool local) const override;
   Action decide(Frame& frame) override;
   bool holds(NodeId from, NodeId to) const override;

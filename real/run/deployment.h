@@ -5,9 +5,9 @@
 #include <vector>
 
 #include "real/judge/judge.h"
-#include "real/record/secrets.h"
 #include "real/run/driver.h"
 #include "real/run/input.h"
+#include "real/run/run_secrets.h"
 #include "real/run/services.h"
 #include "real/run/topics.h"
 
@@ -55,7 +55,7 @@ class Deployment {
 
   const Experiment& experiment_;
   const RealOptions& options_;
-  Secrets secrets_{experiment_.scenario()};
+  RunSecrets secrets_{experiment_};
   Setup setup_;
   Site site_;
   Services services_;

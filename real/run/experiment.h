@@ -64,6 +64,8 @@ class Experiment : public OutputJudge {
   virtual std::vector<std::unique_ptr<Output>> other_outputs(Site& site) const = 0;
   /// Stores what judge_output() needs besides the observations: the scenario, and any query or reference.
   virtual void prepare(Record& record) const = 0;
+  /// The scenarios whose secrets a run must hide.
+  virtual std::vector<scenarios::Scenario> versions() const { return {scenario()}; }
   /// Makes that fit a run which has sent only the beginning of its input.
   virtual void fit_to_input(Record& /*record*/) const {}
 };

@@ -72,8 +72,7 @@ std::string MovedFolder::target() const { return fmt::format("{}/{}", kMovedFold
 
 MinimalEnvironment::MinimalEnvironment(const Setup& setup, const KafkaInstallation& installation)
     : kafka(installation) {
-  std::vector<Command> commands;
-  for (const RoleSetup& role : setup.roles) commands.push_back(role.command);
+  std::vector<Command> commands = setup.commands();
   for (const RequestSetup& request : setup.requests) commands.push_back(request.command);
   std::erase_if(commands, [](const Command& each) { return each.arguments.empty(); });
   for (const Command& command : commands) move_folder(folders, "directory", command.directory);

@@ -8,9 +8,9 @@
 #include "env/escape.h"
 #include "real/judge/judge.h"
 #include "real/record/file.h"
-#include "real/record/secrets.h"
 #include "real/run/host_facts.h"
 #include "real/run/machines.h"
+#include "real/run/run_secrets.h"
 #include "scenarios/suite/pool.h"
 
 namespace wavetank::real {
@@ -81,7 +81,7 @@ RealOutcome run_real(const Experiment& experiment, uint64_t seed, const RealOpti
   order.minimal = minimal ? &*minimal : nullptr;
   const Result<Bytes> bytes = options.platform(order, work);
   Result<Record> record = record_from(bytes, trace, options);
-  if (!record) return {set_up_failure(scenario, seed, Secrets(scenario).hidden(record.error()))};
+  if (!record) return {set_up_failure(scenario, seed, RunSecrets(experiment).hidden(record.error()))};
   RealOutcome outcome{judge(experiment, *record), std::move(*record), std::move(trace)};
   outcome.result.wall_time = scenarios::wall_clock() - began;
   if (outcome.result.real) outcome.result.real->minimal_environment = minimal.has_value();

@@ -59,7 +59,10 @@ void Recorder::logged(NodeId node, Time at, const std::string& line) {
   const RoleSetup* const role = setup_.role_of(node);
   if (role == nullptr) return;
   on_line(node, line);
-  if (!role->ready.empty() && !activity_.process(node).ready && line.find(role->ready) != std::string::npos)
+  const auto is_printed = [&](const std::string& text) {
+    return !text.empty() && line.find(text) != std::string::npos;
+  };
+  if (!activity_.process(node).ready && (is_printed(role->ready) || is_printed(role->next_ready)))
     add({at, node, ProcessEvent::Kind::kReady});
   if (role->event_reader)
     read_event(event_readers_.try_emplace(node, role->event_reader).first->second, node, at, line);

@@ -50,6 +50,7 @@ void Services::check_access() const {
   std::vector<std::string> paths;
   if (site_.has_kafka()) paths = site_.servers->installed_paths();
   for (const RoleSetup& role : site_.setup.roles) paths.push_back(role.command.directory);
+  for (const Command& command : site_.setup.commands()) paths.push_back(command.directory);
   for (const std::string& path : paths)
     if (::access(path.c_str(), R_OK | X_OK) != 0 && errno == EACCES)
       abandon(fmt::format("the sandbox cannot read {}", path),
@@ -66,6 +67,7 @@ void Services::add_processes() {
       site_.cluster.add_process(node, site_.servers->command(node, site_.world.sandbox), {});
     else
       site_.cluster.add_process(node, role != nullptr ? role->command : Command(), variables_of(node, site_));
+    if (role != nullptr && role->next) site_.cluster.add_other_version(node, *role->next, variables_of(node, site_));
   }
 }
 
@@ -126,6 +128,7 @@ void Services::start_application() {
   const Setup& setup = site_.setup;
   const std::string subject = setup.keys + "ready_within: the application";
   for (const RoleSetup& role : setup.roles) {
+    if (role.starts_later()) continue;
     for (const NodeId node : setup.roster.nodes_of(role.role)) site_.cluster.start(node);
     if (!role.is_program() || !setup.backlog) wait_for(subject, setup.ready_within, [&] { return unready(role); });
     if (role.once) site_.cluster.retire(setup.roster.nodes_of(role.role).front());

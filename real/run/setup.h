@@ -50,7 +50,12 @@ struct RoleSetup {
   bool passive = false;                ///< likewise
   bool once = false;                   ///< it must exit with 0 before the next role starts, and never runs again
   EventReader event_reader = {};       ///< each process gets a fresh copy; null: its log has only `WAVETANK` lines
+  /// In a run with a deploy, this is the new version's, and `command` is the previous one's. One without arguments
+  /// means that its version lacks the role. A role that runs `once` has the migration here.
+  std::optional<Command> next = {};
+  std::string next_ready = {};  ///< counts like `ready`
 
+  bool starts_later() const { return next && command.arguments.empty(); }
   NodeKind kind() const { return kind_of_role(role, in_pipeline); }
   bool is_program() const { return kind() == NodeKind::kProgram; }
   /// A service may be named `setup` too.
@@ -102,6 +107,13 @@ struct Setup {
 
   void drop_other_headers(StoredRecord& result) const {
     std::erase_if(result.headers, [&](const auto& each) { return std::ranges::count(headers, each.name) == 0; });
+  }
+  /// Of all roles, in both versions. Each has arguments.
+  std::vector<Command> commands() const {
+    std::vector<Command> all;
+    for (const RoleSetup& role : roles) all.insert(all.end(), {role.command, role.next.value_or(Command())});
+    std::erase_if(all, [](const Command& each) { return each.arguments.empty(); });
+    return all;
   }
   /// Null for a role that is not the application's.
   const RoleSetup* role_of(NodeId node) const {

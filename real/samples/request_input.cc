@@ -137,8 +137,8 @@ Result<void> check_request_fields(const InputSpec& input, const std::string& val
 void add_request_inputs(const ApplicationSpec& spec, Setup& setup) {
   for (const InputSpec& input : spec.inputs) {
     if (input.is_topic()) continue;
-    RequestSetup& request_setup =
-        setup.requests.emplace_back(RequestSetup{input.name, {input.command, {}, spec.directory}, input.timeout});
+    RequestSetup& request_setup = setup.requests.emplace_back(
+        RequestSetup{input.name, {input.command, {}, spec.shared_directory()}, input.timeout});
     if (input.http.empty()) continue;
     const Alias address = parse_input_url(input.http).address;
     request_setup.role = role_serving(spec, address);

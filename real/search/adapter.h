@@ -8,6 +8,7 @@
 
 namespace wavetank::real {
 
+class DeployRow;
 class FaultTable;
 class OutageSet;
 class Shortcuts;
@@ -24,6 +25,8 @@ class FaultAdapter {
   virtual void complete(SearchSubject& /*subject*/) const {}
   /// Comes after the faults that every application gets.
   virtual void add_trials(const SearchSubject& /*subject*/, FaultTable& /*table*/) const {}
+  /// The trials of an engine that has its own way of deploying. Returns false if the application has no such engine.
+  virtual bool add_deploys(const SearchSubject& /*subject*/, const DeployRow& /*row*/) const { return false; }
   virtual void add_outages(OutageSet& /*outages*/) const {}
   /// Makes any further run without which the failure of `run` does not count, and enters its outcome.
   virtual void control(const scenarios::Scenario& /*scenario*/, const SearchSettings& /*settings*/,

@@ -87,7 +87,7 @@ std::optional<size_t> Agenda::find_substitute(size_t index) {
 bool Agenda::can_combine(size_t index) const {
   const Trial& trial = trials_[index];
   return outcomes_[index].state == State::kPassed && !trial.fresh && trial.faults.size() <= kMostFaultsOfParent &&
-         !trial.shape.own_brokers && !trial.idle &&
+         !trial.shape.own_brokers && !trial.idle && !trial.requested &&
          outcomes_[index].length <= profile_.absence() + kLongestCombinedFault;
 }
 

@@ -8,10 +8,10 @@
 #include "faults/injector.h"
 #include "faults/rolling_deploy.h"
 #include "real/progress/exits.h"
-#include "real/record/secrets.h"
 #include "real/run/finish.h"
 #include "real/run/pacer.h"
 #include "real/run/partial_run.h"
+#include "real/run/run_secrets.h"
 #include "real/search/shortcuts.h"
 #include "real/search/trial_verdict.h"
 
@@ -268,7 +268,7 @@ Result<Bytes> in_campaign(const SearchContext& context, ClusterShape shape, uint
     Campaign campaign(context, made, *experiment, world);
     return work(campaign);
   });
-  return done.map_error([&](const Error& error) { return Secrets(made.scenario).hidden(error); });
+  return done.map_error([&](const Error& error) { return RunSecrets(*experiment).hidden(error); });
 }
 
 }  // namespace

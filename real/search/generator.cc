@@ -30,10 +30,27 @@ void keep_representatives(FaultSet& set, size_t quick) {
   }
 }
 
+std::vector<Trial> take_requested(FaultSet& set) {
+  const auto others =
+      std::stable_partition(set.trials.begin(), set.trials.end(), [](const Trial& trial) { return trial.requested; });
+  std::vector<Trial> requested(set.trials.begin(), others);
+  set.trials.erase(set.trials.begin(), others);
+  return requested;
+}
+
+void put_first(std::vector<Trial> requested, SearchDepth depth, FaultSet& set) {
+  if (requested.empty()) return;
+  for (Trial& trial : set.trials) trial.standard &= depth != SearchDepth::kQuick;
+  for (Trial& trial : requested) trial.rank = kFirst;
+  set.whole += requested.size();
+  set.trials.insert(set.trials.begin(), requested.begin(), requested.end());
+}
+
 }  // namespace
 
 FaultSet generate_faults(const SearchSubject& subject, const SearchScope& scope, SearchDepth depth) {
   FaultTable table(scope);
+  add_deploy_faults(subject, table);
   add_node_faults(subject, table);
   for (const Profile* program : subject.profile.each_program()) add_step_faults(subject, {table, *program});
   for (const Profile& service : subject.profile.services) add_step_faults(subject, {table, service});
@@ -41,6 +58,7 @@ FaultSet generate_faults(const SearchSubject& subject, const SearchScope& scope,
   for (const FaultAdapter* adapter : fault_adapters()) adapter->add_trials(subject, table);
 
   FaultSet set = table.finish();
+  std::vector<Trial> requested = take_requested(set);
   const size_t quick = breadth_first(set);
   if (subject.costly) keep_representatives(set, quick);
   set.whole = static_cast<size_t>(std::ranges::count(set.trials, true, &Trial::standard));
@@ -49,6 +67,7 @@ FaultSet generate_faults(const SearchSubject& subject, const SearchScope& scope,
   // A quick search ends with its longest wait, so that should begin at once.
   if (depth == SearchDepth::kQuick && !scope.virtual_time)
     std::stable_partition(set.trials.begin(), set.trials.begin() + static_cast<ptrdiff_t>(quick), is_slow);
+  put_first(std::move(requested), depth, set);
   return set;
 }
 

@@ -3,8 +3,10 @@
 //   each role       x  kill, SIGTERM, pause, isolation, power failure, disk errors     (node_faults.cc)
 //   each step       x  lost, late, reset, errors, signals before and after             (step_faults.cc)
 //   each change     x  while idle, while busy, while a peer is slow                    (ownership_faults.cc)
+//   a deploy        x  stop and start, rolling, kill, rollback                         (deploy_faults.cc)
 //
-// The adapters then add the errors and moments of their protocols, and breadth_first() orders the whole.
+// The adapters then add the errors and moments of their protocols, and breadth_first() orders the whole. Only the rows
+// that the user has requested stay in front of that order.
 #pragma once
 
 #include <vector>
@@ -31,6 +33,8 @@ FaultSet shard_of(FaultSet set, uint32_t shard, uint32_t shards);
 Trial combined(const Trial& first, const Trial& second, const Profile& profile, Random& random);
 
 void add_node_faults(const SearchSubject& subject, FaultTable& table);
+/// Adds nothing unless the scenario has `previous`.
+void add_deploy_faults(const SearchSubject& subject, FaultTable& table);
 void add_step_faults(const SearchSubject& subject, const TrialMaker& maker);
 void add_ownership_faults(const SearchSubject& subject, const TrialMaker& maker);
 

@@ -15,6 +15,7 @@
 #include "real/search/run_batch.h"
 #include "real/search/trial_verdict.h"
 #include "real/search/variation.h"
+#include "real/spec/versions.h"
 #include "scenarios/text/fault_text.h"
 
 namespace wavetank::real {
@@ -81,7 +82,10 @@ class Narrowing {
       sentences.emplace_back("The search reduced the input, so more results can be affected at the full rate.");
     if (!needed_.empty())
       sentences.push_back(fmt::format("It does not fail in this way without {}.", fmt::join(needed_, ", or without ")));
-    if (const std::string window = move_last_fault(); !window.empty()) sentences.push_back(window);
+    // A deploy takes its steps when the application is ready for them, so it has no moment to move.
+    if (const std::string window = has_deploy(faults::FaultPlan{trial_.faults}) ? "" : move_last_fault();
+        !window.empty())
+      sentences.push_back(window);
     failure_.narrowness = fmt::format("{}", fmt::join(sentences, " "));
   }
 

@@ -10,6 +10,7 @@
 #include "real/run/machines.h"
 #include "real/run/problems.h"
 #include "real/search/adapter.h"
+#include "real/spec/versions.h"
 #include "scenarios/text/reader.h"
 #include "supervisor/supervisor.h"
 
@@ -32,7 +33,7 @@ std::string beginning_of(const BatchEntry& entry, const SearchSettings& settings
   scenarios::PaceSpec& pace = pace_of(common);
   pace = {.speed = pace.speed, .commit_period = pace.commit_period};
   const faults::FaultPlan& plan = entry.scenario.faults;
-  std::string text = fmt::format("{} {} {} {}\n", entry.seed, has_disk_faults(plan.faults),
+  std::string text = fmt::format("{} {} {} {} {}\n", entry.seed, has_deploy(plan), has_disk_faults(plan.faults),
                                  names_service_steps(plan) && !settings.options.relay_services,
                                  settings.experiment_of(entry.scenario)->setup().kafka.combined);
   for (const FaultAdapter* adapter : fault_adapters()) text += adapter->effect_on_start(entry.scenario);

@@ -21,6 +21,7 @@ std::vector<faults::Fault> shifted(std::vector<faults::Fault> faults, Duration s
 }
 
 Duration planned_length(const Trial& trial, const Profile& profile) {
+  if (trial.length) return *trial.length;
   Duration longest;
   bool takes_worker = false;
   for (const faults::Fault& fault : trial.faults) {

@@ -66,6 +66,10 @@ struct Trial {
   std::vector<std::string> broker_properties = {};
   /// Of a trial that races with an engine: nothing if the record shows that it has hit what it aimed at.
   std::optional<MissedMoment> (*missed_moment)(const Record&) = nullptr;
+  /// Its row exists only because the user has asked for it, as with `previous`. Such trials come before all others, a
+  /// quick search tries only them, and they are in no combination.
+  bool requested = false;
+  std::optional<Duration> length = {};  ///< in place of the estimate of planned_length()
 };
 
 struct TrialOutcome {

@@ -87,7 +87,7 @@ std::vector<scenarios::Problem> recipe_problems_of(const scenarios::Scenario& sc
 void check_installations(const ApplicationSpec& spec, ProblemList& problems) {
   for (const ServiceSpec& service : spec.services) {
     if (!service.recipe) continue;
-    if (const Result<RecipeInstallation> found = installation_of_service(service, spec.directory); !found)
+    if (const Result<RecipeInstallation> found = installation_of_service(service, spec.shared_directory()); !found)
       problems.refuse("services." + service.name, found.error().message, replaced(found.error().hint, "\n", ", "));
   }
 }

@@ -41,6 +41,22 @@ const OptionTable& setup_command_options() {
   return table;
 }
 
+const OptionTable& deploy_section_options() {
+  using D = DeploySpec;
+  static const OptionTable table(
+      "deploy",
+      {section("migration", &D::migration, setup_command_options(),
+               "A command that runs once in a deploy, before the first instance of the new version starts."),
+       option("skip", &D::skip,
+              "The ways of deploying that the team does not use: `stop-start`, `rolling`, `kill` or `rollback`.")
+           .without_secrets(),
+       option("accept", &D::accept,
+              "The intended differences from the previous version, as a failed test prints them. An entry that the "
+              "previous scenario has too was for an earlier change, and accepts nothing.")
+           .without_secrets()});
+  return table;
+}
+
 const OptionTable& brokers_options() {
   using B = BrokersSpec;
   static const OptionTable table(
@@ -295,6 +311,11 @@ const OptionTable& application_options() {
        scenarios::collection("outputs", "How the results are judged, by name. Topics that are not listed are found."),
        scenarios::collection("known_failures",
                              "Failures that the team accepts, by name. They are reported, and do not fail the test."),
+       option("previous", &A::previous,
+              "The scenario of the version that is deployed now. The test then compares the two, and tries the deploy. "
+              "`--previous` sets it, and `none` is no file.")
+           .without_secrets(),
+       section("deploy", &A::deploy, deploy_section_options(), "How this version replaces the one in `previous`."),
        section("kafka", &A::kafka, brokers_options(), "The brokers."),
        option("clients", &A::clients,
               "What the requests showed of the Kafka clients, as NAME=VALUE. It sets nothing; a run reports a change.")
@@ -333,6 +354,10 @@ OutputSpec ApplicationSpec::output(const std::string& name) const {
   if (output_spec.guarantee == "auto" || (output_spec.guarantee == "at_least_once" && guarantee == "exactly_once"))
     output_spec.guarantee = guarantee;
   return output_spec;
+}
+
+const std::string& ApplicationSpec::shared_directory() const {
+  return successor ? application_of(*successor)->directory : directory;
 }
 
 bool ApplicationSpec::is_topic(const OutputSpec& output) const {

@@ -125,6 +125,12 @@ struct ServiceSpec {
   bool has_process() const { return !command.empty() || !use.empty(); }
 };
 
+struct DeploySpec {
+  ProgramSpec migration;  ///< without a command, there is none
+  std::vector<std::string> skip;
+  std::vector<std::string> accept;
+};
+
 struct ApplicationSpec {
   ProgramSpec workers{"worker"};
   std::vector<ProgramSpec> programs;  ///< in place of `workers`
@@ -148,7 +154,16 @@ struct ApplicationSpec {
   std::string time = "auto";
   scenarios::PaceSpec pace = {};
   std::vector<scenarios::Problem> recipe_problems = {};  ///< no key: why a recipe's file cannot be read
+  std::string previous = {};                             ///< the reader resolves it against the scenario's folder
+  DeploySpec deploy = {};
+  // These are no keys. See versions.h.
+  std::shared_ptr<const scenarios::Scenario> previous_scenario =
+      {};                                                     ///< null without `previous`, or if it is unreadable
+  std::vector<scenarios::Problem> previous_problems = {};     ///< they prevent a run, but not the judging of a record
+  std::shared_ptr<const scenarios::Scenario> successor = {};  ///< from which as_previous() has made this scenario
 
+  /// That of the services and of the commands that send input.
+  const std::string& shared_directory() const;
   std::vector<ProgramSpec> all_programs() const {
     return programs.empty() && !flink.given() ? std::vector{workers} : programs;
   }

@@ -6,9 +6,11 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <set>
 
 #include "env/escape.h"
 #include "env/text.h"
+#include "io/config/resource.h"
 #include "io/config/sql_script.h"
 #include "io/config/units.h"
 #include "real/host/process.h"
@@ -38,6 +40,7 @@ class FlinkConfigurationReader {
     files_->deployment = std::move(*deployment);
     files_->folders = files_->deployment.folders;
     for (const auto& [key, option] : files_->deployment.options.all()) set(key, option.value, option.place);
+    read_upgrade_mode(path);
   }
 
   void read_script(const std::filesystem::path& path) {
@@ -83,6 +86,12 @@ class FlinkConfigurationReader {
     const std::string type = spec_.high_availability();
     facts.high_availability = !type.empty() && type != "none";
     facts.local_folders = check_folders(facts.high_availability);
+    if (spec_.upgrade_mode != "auto")
+      facts.upgrade_mode = spec_.upgrade_mode;
+    else if (upgrade_modes_.size() == 1)
+      facts.upgrade_mode = *upgrade_modes_.begin();
+    else if (!upgrade_modes_.empty())
+      facts.upgrade_mode.clear();
     return facts;
   }
 
@@ -92,6 +101,22 @@ class FlinkConfigurationReader {
     if (std::filesystem::is_regular_file(path, ignored) && ::access(path.c_str(), R_OK) == 0) return true;
     spec_.problems.push_back({path, 0, 0, "cannot read this file", hint});
     return false;
+  }
+
+  /// Of the jobs that Flink's Kubernetes operator deploys, whose default is `stateless`.
+  void read_upgrade_mode(const std::filesystem::path& path) {
+    const Result<config::TextFile> file = config::read_text_file(path);
+    if (!file || !config::is_manifest(*file)) return;
+    std::vector<config::Resource> jobs = config::resources_in({*file}).value_or(std::vector<config::Resource>());
+    std::erase_if(jobs, [](const config::Resource& each) {
+      return !is_one_of(each.kind(), {"FlinkDeployment", "FlinkSessionJob"}) || each.at("spec").find("job") == nullptr;
+    });
+    if (std::ranges::count(jobs, spec_.deployment, &config::Resource::name) != 0)
+      std::erase_if(jobs, [&](const config::Resource& each) { return each.name() != spec_.deployment; });
+    for (const config::Resource& job : jobs) {
+      const std::string& mode = job.at("spec.job.upgradeMode").text;
+      upgrade_modes_.insert(mode.empty() ? "stateless" : mode);
+    }
   }
 
   /// The import's message begins with the place, and names the import's own command and option.
@@ -151,6 +176,7 @@ class FlinkConfigurationReader {
 
   FlinkSpec& spec_;
   std::shared_ptr<FlinkFiles> files_ = std::make_shared<FlinkFiles>();
+  std::set<std::string> upgrade_modes_;
   std::map<std::string, std::string> places_;  // of each setting
 };
 
@@ -198,6 +224,10 @@ const OptionTable& flink_job_options() {
               "Flink's version, such as 1.20 or 2. The default comes from the job's files, or else FLINK_HOME, or is "
               "the latest installed one.")
            .without_secrets(),
+       option("upgrade_mode", &F::upgrade_mode,
+              "What the job restores in a deploy: a savepoint, the last checkpoint, or nothing. `auto` is the "
+              "`upgradeMode` of a FlinkDeployment, and otherwise `savepoint`.")
+           .one_of({"auto", "savepoint", "last-state", "stateless"}),
        option("taskmanagers", &F::taskmanagers,
               "The number of TaskManagers. The default is one if its slots suffice, and otherwise two.")});
   return table;

@@ -25,6 +25,8 @@ struct FlinkFacts {
   uint32_t slots = 1;  ///< of each TaskManager
   bool high_availability = false;
   bool local_folders = false;  ///< a folder for checkpoints or recovery is on each node's own disk
+  std::string upgrade_mode =
+      "savepoint";  ///< or "last-state" or "stateless"; any other text: the files do not say which
 };
 
 struct FlinkFiles;
@@ -47,6 +49,7 @@ struct FlinkSpec {
   std::vector<std::string> table_properties;  ///< TABLE:KEY=VALUE
   std::vector<std::string> shared_folders;
   std::vector<std::string> local_folders;
+  std::string upgrade_mode = "auto";
 
   // These are no keys. read_flink_configuration() fills them.
   FlinkSettings settings;  ///< of `config`, a SQL script and `properties`

@@ -130,6 +130,7 @@ const std::vector<std::string_view> kFloors[] = {
      "real/samples",
      "real/services",
      "real/compare",
+     "real/deploy",
      "real/application",
      "real/search",
      "real/kafka/trials",

@@ -140,6 +140,21 @@ class RecipeTest(Checkout):
         self.assertGreater(min(len(errors), self.failed_cases()), 0)
         self.assertTrue((self.results / "report.html").exists())
 
+    def test_a_pull_request_is_deployed_from_its_base(self):
+        self.write_scenario()
+        self.step([2], "deploy")
+        self.assertIn("cannot read the scenario of the previous version", self.text)
+        (self.folder / "wavetank-base").mkdir()
+        shutil.copy(self.folder / "orders.jsonl", self.folder / "wavetank-base")
+        self.step([0], "deploy")
+        self.assertIn("No deploy was tested", self.text)
+        self.write_scenario(name=f"wavetank-base/{SCENARIO_FILE}")
+        self.step([0], "deploy", "-j", "2")
+        self.assertRegex(self.summary(), r"^## Wavetank: passed.*quick: 4 of")
+        self.write_scenario("--group", "@renamed")
+        self.step([1], "deploy", "-j", "2")
+        self.assertRegex(self.annotations("error")[0], rf"^::error file={SCENARIO_FILE},.*orders@renamed")
+
     def test_the_merged_shards_pass_the_whole_set_and_none_may_be_missing(self):
         self.write_scenario(records=150)
         self.run_shards([0])

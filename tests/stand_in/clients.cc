@@ -23,8 +23,9 @@ class DirectAdmin final : public Admin {
   ProgressSurvey complete(ProgressSurvey survey, const std::set<std::string>& groups, uint32_t min_in_sync) override {
     if (live_brokers() < min_in_sync) survey.outage = "too few brokers answer";
     for (PartitionState& state : survey.partitions) state.stable = state.end = std::ssize(kafka_.logs[state.partition]);
-    for (const auto& [partition, offset] : kafka_.committed)
-      if (groups.contains(partition.topic)) survey.offsets.push_back({partition.topic, partition, offset});
+    for (const std::string& group : groups)
+      for (const auto& [partition, offset] : kafka_.committed[group])
+        survey.offsets.push_back({group, partition, offset});
     return survey;
   }
   Stream read_topic(Stream stream) override {

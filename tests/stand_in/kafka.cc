@@ -64,8 +64,9 @@ void Kafka::act(const Packet& request, Packet& reply) {
   if (reply.exchange.error != 0) return;
   if (asked.api == "SyncGroup") {
     std::vector<PartitionEntry>& own = reply.exchange.assignment.emplace();
-    const bool of_input = std::ranges::count(inputs, asked.group, &TopicPartition::topic) != 0;
-    const std::vector<TopicPartition> all = of_input ? inputs : std::vector{TopicPartition{asked.group, 0}};
+    const std::string topic = asked.group.substr(0, asked.group.find('@'));
+    const bool of_input = std::ranges::count(inputs, topic, &TopicPartition::topic) != 0;
+    const std::vector<TopicPartition> all = of_input ? inputs : std::vector{TopicPartition{topic, 0}};
     for (size_t i = std::distance(group.members.begin(), group.members.find(asked.member)); i < all.size();
          i += group.members.size())
       own.push_back({.topic = all[i].topic, .partition = all[i].partition});
@@ -75,8 +76,9 @@ void Kafka::act(const Packet& request, Packet& reply) {
     const TopicPartition partition{entry.topic, entry.partition};
     const std::vector<StoredRecord>& log = logs[partition];
     const int64_t offset = asked.partitions[i].offset;
-    if (asked.api == "OffsetCommit") committed[partition] = offset;
-    if (asked.api == "OffsetFetch" && committed.contains(partition)) entry.offset = committed[partition];
+    std::map<TopicPartition, int64_t>& offsets = committed[asked.group];
+    if (asked.api == "OffsetCommit") offsets[partition] = offset;
+    if (asked.api == "OffsetFetch" && offsets.contains(partition)) entry.offset = offsets[partition];
     if (asked.api == "Produce") entry.offset = std::ssize(log);
     if (asked.api == "Fetch" && offset < std::ssize(log)) {
       entry.offset = offset;

@@ -46,7 +46,10 @@ class Kafka {
   VirtualLoop& loop;
   Packets packets;
   std::map<TopicPartition, std::vector<StoredRecord>> logs;
-  std::map<TopicPartition, int64_t> committed;  ///< a group has the name of the one topic that it reads
+  /// By group. A group has the name of the one topic that it reads, and perhaps a suffix that begins with '@'.
+  std::map<std::string, std::map<TopicPartition, int64_t>> committed;
+  /// The programs' state: the first offset that each of their stores has seen of a partition.
+  std::map<std::pair<std::string, int32_t>, int64_t> first_offsets;
   std::vector<TopicPartition> inputs;
   std::set<NodeId> live_brokers;
   uint64_t appended = 0;

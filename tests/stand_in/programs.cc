@@ -209,7 +209,10 @@ class Copier final : public Program {
     return has(option) ? *std::next(std::ranges::find(order_.command.arguments, option)) : usual;
   }
 
+  std::string group() const { return value("--from", "orders") + value("--group", ""); }
+
   void begin() override {
+    if (has("--print")) order_.printed(value("--print", "") + "\n");
     member_.clear();
     ++starts_;
     connect();
@@ -252,11 +255,7 @@ class Copier final : public Program {
   }
 
   Packet as_member(const char* api, const std::vector<PartitionEntry>& partitions = {}) const {
-    return {{.api = api,
-             .group = value("--from", "orders"),
-             .member = member_,
-             .epoch = generation_,
-             .partitions = partitions}};
+    return {{.api = api, .group = group(), .member = member_, .epoch = generation_, .partitions = partitions}};
   }
 
   void join() {
@@ -271,12 +270,12 @@ class Copier final : public Program {
   }
 
   void resume(const std::vector<PartitionEntry>& assignment) {
-    ask({{.api = "OffsetFetch", .group = value("--from", "orders"), .partitions = assignment}},
-        [this](const Packet& offsets) {
-          positions_ = offsets.exchange.partitions;
-          for (PartitionEntry& each : positions_) each.offset = std::max<int64_t>(each.offset, 0);
-          poll();
-        });
+    ask({{.api = "OffsetFetch", .group = group(), .partitions = assignment}}, [this](const Packet& offsets) {
+      positions_ = offsets.exchange.partitions;
+      for (PartitionEntry& each : positions_)
+        if (each.offset < 0) each.offset = has("--latest") ? std::ssize(kafka_.logs[{each.topic, each.partition}]) : 0;
+      poll();
+    });
   }
 
   void poll() {
@@ -302,6 +301,13 @@ class Copier final : public Program {
     return text.starts_with('$') ? io::environment_variable(text.c_str() + 1) : text;
   }
 
+  /// Counts the records of a partition in the store that `--number` names.
+  std::string number_field(const StoredRecord& input) const {
+    const int64_t first =
+        kafka_.first_offsets.try_emplace({value("--number", ""), input.partition}, input.offset).first->second;
+    return fmt::format(R"(,"number":{})", (input.offset - first + 1) * std::stoll(value("--step", "1")));
+  }
+
   void copy(const Packet& fetched) {
     const Next rest = [this](const Packet&) { later(kPollPeriod, [this] { poll(); }); };
     if (fetched.records.empty()) return rest(fetched);
@@ -315,6 +321,9 @@ class Copier final : public Program {
     for (StoredRecord& each : first.records)
       if (has("--add") && each.value)
         each.value->insert(each.value->size() - 1, field + added_field(each, first.records.size()) + "\"");
+    for (StoredRecord& each : first.records)
+      if (has("--number") && each.value) each.value->insert(each.value->size() - 1, number_field(each));
+    if (has("--drop-odd")) std::erase_if(first.records, [](const StoredRecord& each) { return each.offset % 2 == 1; });
     if (has("--distinct")) {
       const auto input_of = [&](const StoredRecord& each) {
         const std::string text = each.value.value_or("");

@@ -13,6 +13,7 @@
 #include "env/counted.h"
 #include "env/escape.h"
 #include "env/text.h"
+#include "real/record/versions.h"
 
 namespace wavetank::real {
 namespace {
@@ -124,6 +125,8 @@ std::string late_records_text(const std::vector<FlinkEvent>& events) {
 std::string FlinkLog::read(std::string_view line, bool job_manager, std::vector<ProcessEvent>& events) {
   if (const std::string_view late = following(line, "WAVETANK late "); !late.empty())
     return flink_text("window.late", number_after(late, ""), following(late, " "));
+  if (const std::string_view name = following(line, "WAVETANK dropped "); !name.empty() && job_manager)
+    return fmt::format("{}{}", kDroppedStateMark, name);
   const std::string_view head = up_to(line, " - ");
   if (mentions_any(head, {"INFO ", "WARN ", "ERROR ", "DEBUG "})) {
     const std::string_view message = following(line, " - ");

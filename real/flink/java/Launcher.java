@@ -77,7 +77,7 @@ public final class Launcher extends ApplicationClusterEntryPoint {
     while (!Store.read("savepoint-" + (Submission.rescales + 1)).isEmpty()) ++Submission.rescales;
     if (Submission.rescales > 0) {
       for (String key : List.of("execution.state-recovery.path", "execution.savepoint.path")) // the second before 1.20
-        settings.setString(key, Store.read("savepoint-" + Submission.rescales));
+        if (!Submission.snapshot().isEmpty()) settings.setString(key, Submission.snapshot());
       settings.setString("parallelism.default", Store.read("rescale-" + Submission.rescales));
       // High availability may remember that the job with the previous id has finished.
       if (settings.containsKey("high-availability.storageDir"))

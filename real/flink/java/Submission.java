@@ -59,6 +59,12 @@ public final class Submission extends StreamExecutionEnvironment {
     }
   }
 
+  /** The savepoint or checkpoint from which this process starts the job; "" if there is none. */
+  static String snapshot() {
+    String path = Store.read("savepoint-" + rescales);
+    return path.equals("none") ? "" : path;
+  }
+
   /** A failed SQL statement shows what is wrong only in its innermost cause. */
   private static String explain(Throwable failure) {
     Throwable root = failure;
@@ -81,6 +87,7 @@ public final class Submission extends StreamExecutionEnvironment {
     return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
       boolean submits = method.getName().equals("execute");
       if (submits) JobDescription.write((StreamGraph) arguments[0]);
+      if (submits) UnclaimedState.report((StreamGraph) arguments[0]);
       if (submits) inspect((StreamGraph) arguments[0]);
       Object result;
       try {

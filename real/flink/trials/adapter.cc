@@ -61,6 +61,12 @@ class FlinkFaultAdapter final : public FaultAdapter {
     add_flink_moments(subject, table);
   }
 
+  bool add_deploys(const SearchSubject& subject, const DeployRow& row) const override {
+    if (searched_job(subject.scenario) == nullptr) return false;
+    add_flink_deploys(subject, row);
+    return true;
+  }
+
   /// The TaskManagers start with the slots for each `rescale`.
   std::string effect_on_start(const scenarios::Scenario& scenario) const override {
     std::string text;

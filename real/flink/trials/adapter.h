@@ -13,6 +13,7 @@ const FaultAdapter& flink_fault_adapter();
 inline constexpr Duration kShortestIntervalForStart = 10_s;
 
 void add_flink_moments(const SearchSubject& subject, FaultTable& table);
+void add_flink_deploys(const SearchSubject& subject, const DeployRow& row);
 /// That to which the search rescales the job; 0 if there is none.
 uint32_t other_parallelism(const ApplicationSpec& spec);
 /// Nothing if the record shows that the faults of one of those trials have hit what they aimed at.

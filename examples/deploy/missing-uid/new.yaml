@@ -1,0 +1,3 @@
+# Adds a filter. That changes the generated id of the operator `number`, so its counts are dropped.
+extends: previous.yaml
+flink: {arguments: [--filter]}

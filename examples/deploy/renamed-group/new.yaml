@@ -1,0 +1,3 @@
+# Adds a field, and renames the consumer group. The new group has no offsets, so every order gets a second invoice.
+extends: previous.yaml
+workers: {command: [python3, invoices.py, invoicing, --currency]}

@@ -1,0 +1,3 @@
+# Reads either format, and writes both, so that a rollback finds its state too. A later version can drop the old one.
+extends: previous.yaml
+workers: {command: [python3, numbering.py, --formats, customers, counts]}

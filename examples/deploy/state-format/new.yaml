@@ -1,0 +1,3 @@
+# Stores its state in a new format. It finds nothing in the previous one, and silently counts from 0 again.
+extends: previous.yaml
+workers: {command: [python3, numbering.py, --formats, customers]}

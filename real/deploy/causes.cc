@@ -1,0 +1,213 @@
+// No pattern depends on whether the versions differ, so a run of the previous version alone can show the same cause.
+#include "real/deploy/causes.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
+#include "env/counted.h"
+#include "real/cause/known_patterns.h"
+#include "real/deploy/verdict.h"
+#include "real/kafka/causes/deploys.h"
+#include "real/progress/exits.h"
+#include "real/record/versions.h"
+#include "real/spec/versions.h"
+
+namespace wavetank::real {
+namespace {
+
+class DeployCauses {
+ public:
+  explicit DeployCauses(const Calls& calls) : calls_(calls) {}
+
+  /// Of all that went wrong after an engine has dropped state.
+  Explanation of_engine() const {
+    Story story(calls_, {});
+    const std::vector<const ProcessEvent*> dropped = unaccepted_state(record_);
+    for (const ProcessEvent* event : dropped) {
+      const std::string name = event->text.substr(kDroppedStateMark.size());
+      story.note(event->at, event->node, "finds no operator for the state of " + name, event == dropped.front())
+          .add_text(fmt::format(
+              "The snapshot has state of the operator {}, and no operator of the starting job has that id.", name));
+    }
+    if (!dropped.empty()) return finish(story, kUnclaimedState);
+    const std::vector<const ProcessEvent*> stateless = events_marked(record_, kStatelessMark);
+    if (stateless.empty()) return std::nullopt;
+    story.note(stateless.front()->at, stateless.front()->node, "starts the job without state", true)
+        .add_text("The upgrade mode is `stateless`, so the job started without a savepoint or a checkpoint.");
+    return finish(story, kStatelessUpgrade);
+  }
+
+  Explanation of_damage(const DamagedResult& result, const scenarios::FailureCause& known) const {
+    using enum DamagedResult::Kind;
+    const auto is_replayed = [&](size_t index) { return replays_.contains(index); };
+    if (const auto replayed = std::ranges::find_if(result.inputs, is_replayed);
+        replayed != result.inputs.end() && result.kind != kLost && result.kind != kTooLow && group_)
+      return of_replay(*replayed);
+    if (known.pattern == kOffsetReset.name && group_) {
+      Story story = group_story({});
+      return finish(story.add_text("It started at the end of its partitions, and skipped what had arrived meanwhile."),
+                    kRenamedGroup);
+    }
+    const bool is_state = result.kind == kTooLow || result.kind == kWrong;
+    const bool is_open = known.pattern == kUnknownCause.name || known.pattern == kUnsavedState.name ||
+                         known.pattern == kStaleState.name || known.pattern == kUncheckpointedState.name;
+    const auto is_later = [&](const StoredRecord& each) { return each.written > changes_.front().event->at; };
+    if (!is_state || !is_open || changes_.empty() || std::ranges::none_of(result.found, is_later)) return std::nullopt;
+    Story story(calls_, {});
+    story.note(std::ranges::find_if(result.found, is_later)->written, changes_.front().event->node,
+               fmt::format("{} gets a {} value for {}", result.output, result.kind == kTooLow ? "lower" : "wrong",
+                           result.text),
+               true);
+    return finish(story, kStateLostAtDeploy);
+  }
+
+  /// Of the check `needless-replay`.
+  Explanation of_first_replay() const {
+    if (Explanation engine = of_engine()) return engine;
+    return replays_.empty() ? std::nullopt : Explanation(of_replay(replays_.begin()->first));
+  }
+
+  Explanation of_migration() const {
+    const auto is_migration = [&](const scenarios::ProcessExit& exit) {
+      return exit.at > Time{} &&
+             std::ranges::find(record_.header.nodes, exit.node, &RecordedNode::name)->kind() == NodeKind::kSetup;
+    };
+    const std::vector<scenarios::ProcessExit> exits = exits_of(record_);
+    const auto first = std::ranges::find_if(exits, is_migration);
+    if (first == exits.end() || !changes_.empty()) return std::nullopt;
+    Story story(calls_, {});
+    for (const ProcessEvent& event : record_.events)
+      if (event.kind == ProcessEvent::Kind::kExited && event.at == first->at) story.show(&event, true);
+    story.add_text(fmt::format("The migration {}{}, so the new version never started.", first->how,
+                               first->last_error.empty() ? "" : ", after logging: " + first->last_error));
+    return story.as(kFailedMigration);
+  }
+
+  /// "At 2.5 s, worker-1 and worker-2 got the new version."; "" if no node did.
+  std::string sentences() const {
+    std::vector<std::string> all;
+    for (size_t i = 0; i < changes_.size();) {
+      const VersionChange& first = changes_[i];
+      std::vector<std::string> nodes;
+      for (; i < changes_.size() && changes_[i].to == first.to && changes_[i].event->at < first.event->at + 1_s; ++i)
+        nodes.push_back(calls_.name(changes_[i].event->node));
+      all.push_back(fmt::format("At {}, {} {} in the {} version.", for_people(first.event->at - Time{}),
+                                fmt::join(nodes, " and "), first.from == first.to ? "restarted" : "started",
+                                first.to == Version::kNew ? "new" : "previous"));
+    }
+    return fmt::to_string(fmt::join(all, " "));
+  }
+
+ private:
+  scenarios::FailureCause finish(Story& story, const Pattern& pattern) const {
+    if (changes_.empty()) return story.as(pattern);
+    for (const VersionChange& change : changes_) story.note(change.event->at, change.event->node, change.event->text);
+    const ProcessEvent& first = *changes_.front().event;
+    return story.about(first.node).at("in the deploy at " + to_string(first.at, 3)).as(pattern);
+  }
+
+  Story group_story(TopicPartition subject) const {
+    Story story(calls_, std::move(subject));
+    if (!group_) return story.add_text("The process that took over did not ask for the committed offsets.");
+    return story.show(group_->commit)
+        .show(group_->lookup, true)
+        .add_text(fmt::format("The offsets were committed in the group '{}', but {} then asked for those of '{}'.",
+                              group_->commit->request->group, calls_.name(group_->lookup->by.node),
+                              group_->lookup->request->group));
+  }
+
+  scenarios::FailureCause of_replay(size_t index) const {
+    const InputEntry& input = record_.input[index];
+    Story story = group_story(partition_of(input));
+    story.show(replays_.at(index).delivery, !group_)
+        .add_text(fmt::format("It fetched {} again, such as {}.", quantity(replays_.size(), "committed record"),
+                              place_text(input)));
+    return finish(story, kRenamedGroup);
+  }
+
+  const Calls& calls_;
+  const Record& record_ = calls_.record();
+  std::vector<VersionChange> changes_ = version_changes(record_);
+  std::map<size_t, DeployReplay> replays_ = replays_at_deploy(calls_);
+  std::optional<GroupChange> group_ = group_change_in(calls_);
+};
+
+/// Gives the check this cause in place of each one that has no pattern.
+void replace_unknown_cause(std::string_view check, Explanation cause, std::vector<scenarios::FailureCause>& causes) {
+  const auto is_open = [&](const scenarios::FailureCause& each) {
+    return each.pattern == kUnknownCause.name && std::ranges::count(each.checks, check) != 0;
+  };
+  const auto open = std::ranges::find_if(causes, is_open);
+  if (!cause || open == causes.end()) return;
+  cause->checks = {std::string(check)};
+  cause->results = open->results;
+  std::erase_if(causes, is_open);
+  causes.insert(causes.begin(), std::move(*cause));
+}
+
+/// One cause stands for all checks.
+void replace_all_causes(scenarios::FailureCause cause, std::vector<scenarios::FailureCause>& causes) {
+  for (const scenarios::FailureCause& each : causes) {
+    if (std::ranges::count(each.checks, kRestoredState) == 0) cause.results += each.results;
+    for (const std::string& check : each.checks)
+      if (std::ranges::count(cause.checks, check) == 0) cause.checks.push_back(check);
+  }
+  cause.first_error = causes.back().first_error;
+  causes = {std::move(cause)};
+}
+
+void explain_deploy(const Calls& calls, std::vector<scenarios::FailureCause>& causes) {
+  const DeployCauses deploy(calls);
+  replace_unknown_cause(scenarios::kNeedlessReplay, deploy.of_first_replay(), causes);
+  const auto is_stall = [](const scenarios::FailureCause& each) {
+    return std::ranges::count(each.checks, "convergence") != 0;
+  };
+  Explanation whole = deploy.of_migration();
+  if (!whole && (!unaccepted_state(calls.record()).empty() || std::ranges::none_of(causes, is_stall)))
+    whole = deploy.of_engine();
+  if (whole) replace_all_causes(std::move(*whole), causes);
+  for (scenarios::FailureCause& cause : causes) {
+    if (cause.pattern == kCrashLoop.name)
+      cause.cure += " After a deploy, that is often state or a record in the other version's format.";
+    if (const std::string text = deploy.sentences(); !text.empty())
+      cause.story = fmt::format("{} {}", text, cause.story);
+  }
+}
+
+}  // namespace
+
+std::vector<scenarios::FailureCause> with_deploy_causes(const Calls& calls, const std::vector<DamagedResult>& damaged,
+                                                        std::vector<scenarios::FailureCause> causes) {
+  if (!has_deploy(calls.record())) return causes;
+  const DeployCauses deploy(calls);
+  for (size_t i = 0; i < damaged.size(); ++i)
+    if (Explanation found = deploy.of_damage(damaged[i], causes.at(i))) causes[i] = std::move(*found);
+  return causes;
+}
+
+void add_version_causes(const Calls& calls, scenarios::RunResult& run) {
+  if (!run.real) return;
+  std::vector<scenarios::FailureCause>& causes = run.real->causes;
+  if (has_deploy(calls.record()) && !causes.empty()) explain_deploy(calls, causes);
+  if (const auto same = std::ranges::find(run.findings, kSameResults, &Finding::invariant);
+      same != run.findings.end()) {
+    const std::string text = fmt::format("Both versions got the same {}, and each agreed with itself in two runs.",
+                                         quantity(calls.record().input.size(), "input record"));
+    replace_unknown_cause(kSameResults, Story(calls, {}).add_text(text).as(kChangedResults), causes);
+  }
+  for (const ControlRun& control : calls.record().header.controls)
+    if (control.kind == ControlRun::Kind::kPrevious) note_previous_alone(control, run);
+}
+
+void note_previous_alone(const ControlRun& control, scenarios::RunResult& run) {
+  if (!run.real || run.real->causes.empty()) {
+    if (!scenarios::violated_by(run).empty()) run.caveats.insert(run.caveats.begin(), control.note);
+    return;
+  }
+  for (scenarios::FailureCause& cause : run.real->causes) cause.story += " " + control.note;
+  run.real->cause = run.real->causes.front();
+}
+
+}  // namespace wavetank::real

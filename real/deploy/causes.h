@@ -1,0 +1,22 @@
+// The causes that need two versions to be seen.
+#pragma once
+
+#include <vector>
+
+#include "real/cause/calls.h"
+#include "real/cause/damage.h"
+#include "scenarios/result.h"
+
+namespace wavetank::real {
+
+/// `causes` has one for each of `damaged`. Replaces those that a deploy explains.
+std::vector<scenarios::FailureCause> with_deploy_causes(const Calls& calls, const std::vector<DamagedResult>& damaged,
+                                                        std::vector<scenarios::FailureCause> causes);
+
+/// As OutputJudge::explain_versions(). Each story of a run with a deploy then begins with that deploy.
+void add_version_causes(const Calls& calls, scenarios::RunResult& run);
+
+/// Ends the story of each cause with what the previous version did under the same plan.
+void note_previous_alone(const ControlRun& control, scenarios::RunResult& run);
+
+}  // namespace wavetank::real

@@ -1,0 +1,75 @@
+// A node keeps its name, its address and its folders in a deploy. The migration runs on the node of `setup`.
+#include "real/deploy/setup.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "faults/deploy.h"
+#include "real/spec/versions.h"
+
+namespace wavetank::real {
+namespace {
+
+bool has_versions(const RoleSetup& role) { return role.is_program() || role.kind() == NodeKind::kCoordinator; }
+
+template <class Item>
+void add_absent_items(const std::vector<Item>& from, std::vector<Item>& to) {
+  for (const Item& item : from)
+    if (std::ranges::count(to, item) == 0) to.push_back(item);
+}
+
+void begin_with(const RoleSetup& previous, RoleSetup& role) {
+  role.command = previous.command;
+  role.passive |= previous.passive;
+  add_absent_items(previous.aliases, role.aliases);
+  // A node either announces that it is ready or does not, whichever version it runs.
+  const bool both_print = !role.ready.empty() && !previous.ready.empty();
+  role.next_ready = both_print ? role.ready : "";
+  role.ready = both_print ? previous.ready : "";
+}
+
+void replace_setup_command(const Setup& previous, const ApplicationSpec& spec, Setup& setup) {
+  std::erase_if(setup.roles, [](const RoleSetup& role) { return role.once; });
+  const auto earlier = std::ranges::find(previous.roles, true, &RoleSetup::once);
+  RoleSetup once = earlier != previous.roles.end() ? *earlier : RoleSetup{.role = spec.setup.name, .once = true};
+  if (const ProgramSpec& migration = spec.deploy.migration; !migration.command.empty())
+    once.next = {migration.command, migration.env, spec.directory};
+  if (once.command.arguments.empty() && !once.next) return;
+  if (setup.roster.nodes_of(once.role).empty()) setup.roster.add({once.role, 1, true, true});
+  setup.roles.insert(std::ranges::find_if(setup.roles, has_versions), std::move(once));
+}
+
+}  // namespace
+
+void add_previous_version(const Setup& previous, const ApplicationSpec& spec, Setup& setup) {
+  for (RoleSetup& role : setup.roles)
+    if (has_versions(role)) role.next = std::exchange(role.command, {});
+  for (const RoleSetup& earlier : previous.roles) {
+    if (!has_versions(earlier)) continue;
+    if (const auto same = std::ranges::find(setup.roles, earlier.role, &RoleSetup::role); same != setup.roles.end()) {
+      begin_with(earlier, *same);
+      continue;
+    }
+    setup.roles.emplace_back(earlier).next = Command();
+    setup.roster.add({earlier.role, static_cast<uint32_t>(previous.roster.nodes_of(earlier.role).size())});
+  }
+  replace_setup_command(previous, spec, setup);
+  for (const TopicSetup& topic : previous.topics)
+    if (std::ranges::count(setup.topics, topic.name, &TopicSetup::name) == 0) setup.topics.push_back(topic);
+  add_absent_items(previous.kafka.aliases, setup.kafka.aliases);
+  add_absent_items(previous.headers, setup.headers);
+  setup.ready_within = std::max(setup.ready_within, previous.ready_within);
+  setup.settle = std::max(setup.settle, previous.settle);
+  setup.engine_faults.emplace_back(faults::kDeploy);
+}
+
+void add_previous_runs(const PreviousRuns& previous, const scenarios::Scenario& scenario, Record& record) {
+  record.previous = previous.references;
+  record.header.previous_outputs = previous.outputs;
+  record.header.accepted_changes = accepted_changes(scenario);
+  for (const auto check : {&StrictOutputs::ordered, &StrictOutputs::without_duplicates})
+    std::erase_if(record.header.strict.*check,
+                  [&](const std::string& output) { return std::ranges::count(previous.strict.*check, output) == 0; });
+}
+
+}  // namespace wavetank::real

@@ -1,0 +1,24 @@
+// The checks that concern two versions: `same-results` without faults, and after a deploy `needless-replay` and
+// `restored-state`.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "real/cause/calls.h"
+#include "real/judge/output_judge.h"
+#include "real/spec/application.h"
+
+namespace wavetank::real {
+
+/// As OutputJudge::judge_versions(). Adds nothing unless the record has the previous version's references.
+void add_version_findings(const scenarios::Scenario& scenario, const Calls& calls, const OutputJudgement& output,
+                          scenarios::RunResult& run);
+
+/// What differs between the references of the two versions in `record`, as lines for people.
+std::vector<std::string> plan_of_changes(const ApplicationSpec& spec, const Record& record);
+
+/// The events of dropped state that the scenario does not accept, one for each operator.
+std::vector<const ProcessEvent*> unaccepted_state(const Record& record);
+
+}  // namespace wavetank::real

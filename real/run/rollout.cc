@@ -1,0 +1,120 @@
+// Each poll looks at the nodes anew, because another fault may kill or restart them in the middle of a deploy.
+#include "real/run/rollout.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace wavetank::real {
+namespace {
+
+constexpr Duration kRolloutPoll = 100_ms;
+
+}  // namespace
+
+Rollout::Rollout(Site& site, Handover* handover) : site_(site), handover_(handover) {
+  for (const RoleSetup& role : site.setup.roles)
+    if (role.once && role.next) migration_ = site.setup.roster.nodes_of(role.role).front();
+  site.cluster.on_message = [this, others = std::move(site.cluster.on_message)](const Message& message) {
+    if (message.type == message_type(faults::kDeploy))
+      return add(wavetank::decode<faults::DeployRequest>(message.head).value());
+    if (others) others(message);
+  };
+}
+
+void Rollout::add(const faults::DeployRequest& request) {
+  std::vector<NodeId> nodes;
+  for (const RoleSetup& role : site_.setup.roles)
+    for (const NodeId node : site_.setup.roster.nodes_of(role.role))
+      if (role.next && !role.once) nodes.push_back(node);
+  if (request.way != faults::kRolling) return groups_.push_back({request, std::move(nodes)});
+  for (const NodeId node : nodes) groups_.push_back({request, {node}});
+}
+
+void Rollout::poll() {
+  if (groups_.empty()) return;
+  site_.wake_at(site_.now() + kRolloutPoll);
+  const Group& group = groups_.front();
+  if (stage_ == Stage::kWaiting) {
+    if (!has_worked() || (group.request.way == faults::kRolling && !has_migrated(group))) return;
+    stage_ = Stage::kSuspending;
+  }
+  if (stage_ == Stage::kSuspending) {
+    if (handover_ != nullptr && !handover_->suspend(group.version())) return;
+    signal(group);
+    stage_ = Stage::kStopping;
+  }
+  if (!has_ended(group) || !has_migrated(group)) return;
+  start(group);
+  groups_.pop_front();
+  stage_ = Stage::kWaiting;
+}
+
+/// Whether the latest group has had its time. A standby never takes part, so the wait for that is limited.
+bool Rollout::has_worked() {
+  if (started_.nodes.empty()) return true;
+  const Time now = site_.now();
+  const auto works = [&](NodeId node) {
+    return site_.cluster.state(node) == NodeState::kDown || site_.activity().process(node).finished ||
+           site_.activity().takes_part(node, {started_at_, now});
+  };
+  if (now >= started_at_ + started_.request.wait || std::ranges::all_of(started_.nodes, works))
+    working_since_ = std::min(working_since_, now);
+  return working_since_ != Time::never() && now >= working_since_ + started_.request.work;
+}
+
+/// A migration that fails is started again like any process, so the deploy never ends.
+bool Rollout::has_migrated(const Group& group) {
+  if (migration_ == kNoNode || group.version() != Version::kNew) return true;
+  if (!std::exchange(is_migrating_, true)) {
+    site_.cluster.switch_version(migration_);
+    site_.recorder.add({site_.now(), migration_, ProcessEvent::Kind::kMarked, "runs the migration"});
+    site_.cluster.start(migration_);
+  }
+  if (!site_.activity().process(migration_).finished) return false;
+  site_.cluster.retire(std::exchange(migration_, kNoNode));
+  return true;
+}
+
+void Rollout::signal(const Group& group) {
+  const bool graceful = handover_ == nullptr && group.request.way != faults::kKillStart;
+  kill_at_ = site_.now() + (graceful ? group.request.grace : 0_s);
+  for (const NodeId node : group.nodes)
+    if (graceful && site_.cluster.state(node) != NodeState::kDown)
+      site_.cluster.post({node, kRoleActor}, {.type = kTerminate});
+}
+
+bool Rollout::has_ended(const Group& group) {
+  ProcessCluster& cluster = site_.cluster;
+  for (const NodeId node : group.nodes)
+    if (cluster.state(node) != NodeState::kDown && (cluster.has_shut_down(node) || site_.now() >= kill_at_))
+      cluster.kill(node);
+  return std::ranges::all_of(group.nodes, [&](NodeId node) { return cluster.has_ended(node); });
+}
+
+void Rollout::start(const Group& group) {
+  const Version version = group.version();
+  if (handover_ != nullptr) handover_->resume(version);
+  for (const NodeId node : group.nodes) {
+    if (std::exchange(versions_[node], version) != version) site_.cluster.switch_version(node);
+    site_.recorder.add({site_.now(), node, ProcessEvent::Kind::kMarked, std::string(mark_of(version))});
+    site_.cluster.start(node);
+  }
+  started_ = group;
+  started_at_ = site_.now();
+  working_since_ = Time::never();
+}
+
+void Rollout::describe_waiting(ProgressSurvey& survey) const {
+  if (groups_.empty() || !survey.waiting_requests.empty()) return;
+  const bool migrates = is_migrating_ && migration_ != kNoNode;
+  survey.waiting_requests = migrates ? "the migration has not ended" : "the deploy has not ended";
+  survey.awaited_server = migrates ? migration_ : groups_.front().nodes.front();
+}
+
+Duration Rollout::recovery_allowance() const {
+  Duration sum;
+  for (const Group& group : groups_) sum += group.request.grace + group.request.wait + group.request.work;
+  return sum;
+}
+
+}  // namespace wavetank::real
