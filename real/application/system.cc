@@ -226,6 +226,14 @@ class ApplicationSystem final : public System, public scenarios::SyntaxExtension
       write_items(option.name, known_failure_options(), spec.known_failures, writer);
     } else if (option.name == "previous") {
       if (!spec.previous.empty()) writer.line(0, "previous: " + scenarios::yaml_text(writer.path_to(spec.previous)));
+    } else if (option.name == "deploy") {
+      writer.section(0, option.name, [&] {
+        for (const Option& key : option.section->options())
+          if (key.section == nullptr)
+            writer.option(1, key, &spec.deploy, &defaults.deploy);
+          else if (!spec.deploy.migration.command.empty())
+            writer.line(1, key.name + ": " + flow_map(*key.section, &spec.deploy.migration, &defaults.workers));
+      });
     } else if (option.name == "directory") {
       if (const std::string path = writer.path_to(spec.directory);
           std::filesystem::path(path).lexically_normal() != ".")

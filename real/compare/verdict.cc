@@ -231,7 +231,8 @@ class Verdicts {
   }
 
   void add_repeated(const JudgedOutput& output, const OutputComparison& found) {
-    for (const Differences* kind : {&found.duplicated, &found.higher, &found.unexpected})
+    for (const Differences* kind :
+         {&found.duplicated, &found.unexpected, &found.higher, &found.shifted, &found.changed})
       for (const ResultDifference& each : *kind) {
         const std::vector<size_t> inputs = output.reference.contract.inputs_of(each.fields, input_);
         judgement_.repeated.insert(inputs.begin(), inputs.end());

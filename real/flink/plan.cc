@@ -105,6 +105,7 @@ std::vector<std::string> replaced_flink_fields(const FlinkSpec& spec) {
 std::vector<std::string> ignored_flink_fields(const FlinkSpec& spec) {
   std::vector<std::string> fields = spec.files->deployment.ignored;
   std::ranges::move(sql_job_of(spec).ignored, std::back_inserter(fields));
+  std::erase(fields, "spec.job.upgradeMode");  // it decides a deploy, and nothing else
   return fields;
 }
 
@@ -122,6 +123,7 @@ std::vector<std::string> flink_plan(const ApplicationSpec& spec, const std::stri
   add("checkpoints", {planned_checkpoints(job, settings.values)});
   add("parallelism", {planned_parallelism(job)});
   add("high availability", {planned_high_availability(job, settings.values)});
+  if (spec.previous_scenario) add("upgrade mode", {job.facts.upgrade_mode});
   add("connectors from --install-flink", needed_flink_connectors(job, spec.directory));
   add("addresses", planned_addresses(spec));
   add("removed or replaced", settings.replaced);

@@ -107,9 +107,13 @@ scenarios::Scenario as_previous(const scenarios::Scenario& scenario) {
   spec.directory = previous.directory;
   spec.outputs = previous.outputs;
   spec.guarantee = previous.guarantee;
-  for (const OutputSpec& output : current.outputs)
-    if (output.guarantee == "none" && std::ranges::count(spec.outputs, output.name, &OutputSpec::name) == 0)
+  // The new scenario decides which outputs are judged.
+  for (const OutputSpec& output : current.outputs) {
+    const auto same = std::ranges::find(spec.outputs, output.name, &OutputSpec::name);
+    if (same != spec.outputs.end() && same->guarantee == "none" && output.guarantee != "none") same->guarantee = "auto";
+    if (same == spec.outputs.end() && output.guarantee == "none")
       spec.outputs.push_back({.name = output.name, .guarantee = output.guarantee});
+  }
   spec.kafka.addresses.insert(spec.kafka.addresses.end(), previous.kafka.addresses.begin(),
                               previous.kafka.addresses.end());
   std::ranges::sort(spec.kafka.addresses);
