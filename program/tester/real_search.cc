@@ -67,6 +67,13 @@ void add_narrowness(real::FoundFailure& failure) {
   if (!real->causes.empty()) real->causes.front() = *real->cause;
 }
 
+/// A requested row, such as a deploy, rarely fails by a race. A seed in virtual time would then only cost minutes.
+bool fails_every_time(const real::FoundFailure& failure) {
+  const std::optional<scenarios::RealRun>& real = failure.run.real;
+  return failure.trial.requested && real && !real->deterministic && real->repeats > 1 &&
+         real->failed_repeats == real->repeats;
+}
+
 void keep_unconfirmed(const Request& request, const real::Record& record, scenarios::RealSearch& search) {
   const Result<std::string> folder = real::create_new_folder(request.failures, search.scenario + "-unconfirmed");
   const std::string path = fmt::format("{}/{}{}", folder.value_or(""), search.scenario, real::kRecordEnding);
@@ -122,7 +129,7 @@ Result<scenarios::SuiteResult> run_search(const Request& request, real::SearchSu
     number += request.shard.count;
     failure.scenario.text =
         scenarios::write_scenario(failure.scenario, std::filesystem::absolute(failure.scenario.path).parent_path());
-    real::give_exact_seed(failure, settings);
+    if (!fails_every_time(failure)) real::give_exact_seed(failure, settings);
     real::accept_known_failures(failure.scenario, real::faults_of_trial(failure.trial), failure.run);
     name_outlasted_limit(failure);
     add_narrowness(failure);

@@ -154,7 +154,6 @@ void replace_all_causes(scenarios::FailureCause cause, std::vector<scenarios::Fa
     for (const std::string& check : each.checks)
       if (std::ranges::count(cause.checks, check) == 0) cause.checks.push_back(check);
   }
-  cause.first_error = causes.back().first_error;
   causes = {std::move(cause)};
 }
 

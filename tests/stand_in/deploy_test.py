@@ -195,9 +195,13 @@ class DeployTest(Versions):
     def test_a_deploy_after_the_input_is_no_pass(self):
         """These results depend on the rate, so the search cannot spread the input over the deploy."""
         self.write(workers("--add", "$LOAD"), workers("--add", "$LOAD"))
-        (self.folder / "orders.jsonl").write_text("".join(f'{{"id":{number}}}\n' for number in range(1000, 1060)))
-        self.deploy(6, "--set", "inputs.orders={file: orders.jsonl, partitions: 2, rate: 15/s}")
+        (self.folder / "orders.jsonl").write_text("".join(f'{{"id":{number}}}\n' for number in range(1000, 1028)))
+        self.deploy(6, "--set", "inputs.orders={file: orders.jsonl, partitions: 2, rate: 22/s}")
         self.assertIn("the input ended before the deploy did", self.text)
+
+    def test_a_backlog_is_deployed_while_it_is_worked_off(self):
+        self.write(workers("--slow-ms", "100"), workers("--slow-ms", "100") + "backlog: true")
+        self.assertEqual(self.states(self.deploy(0)), {"stop-start": "passed", "kill": "passed"})
 
     def test_the_secrets_of_both_versions_and_of_the_migration_are_hidden(self):
         previous = "workers: {command: [copier, --print, hunter-111], env: [DB_PASSWORD=hunter-111]}\n"

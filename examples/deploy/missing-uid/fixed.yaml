@@ -2,5 +2,5 @@
 # that uid, so this one deploy cannot be rolled back.
 extends: previous.yaml
 name: missing-uid
-flink: {arguments: [--filter, --previous-id, PREVIOUS_ID]}
+flink: {arguments: [--filter, --previous-id, 208db019a44a0d6397b62c3a4668b485]}
 deploy: {skip: [rollback]}
