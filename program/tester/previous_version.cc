@@ -152,9 +152,12 @@ real::ControlRun PreviousVersion::control_of(const scenarios::Scenario& failed, 
   runs_.use_virtual_time(was_virtual);
 
   if (std::ranges::any_of(suite.runs, [&](const scenarios::RunResult& each) { return has_same_causes(each, run); }))
-    return saying(false,
-                  "The previous version fails the same plan by itself, with the same cause, so the change did not "
-                  "bring this failure.");
+    return saying(
+        false,
+        std::string("The previous version fails the same plan by itself, with the same cause, so the change did not "
+                    "bring this failure.") +
+            (real::has_deploy(failed.faults) ? " If the team never deploys in this way, name the way in `deploy.skip`."
+                                             : ""));
   if (std::ranges::any_of(suite.runs, real::has_failed))
     return saying(true, "The previous version also fails this plan by itself, but in another way.");
   if (suite.runs.empty() || scenarios::exit_code(suite) != scenarios::exit_codes::kHeld)

@@ -216,9 +216,9 @@ class ApplicationExperiment final : public Experiment {
     }
     if (run_.longest_work > 0_s) outputs.push_back(watch_pace(site, run_.longest_work));
     std::unique_ptr<Output> control = engine_->control(site);
-    auto* const handover = dynamic_cast<Handover*>(control.get());
+    auto* const transfer = dynamic_cast<StateTransfer*>(control.get());
     if (control) outputs.push_back(std::move(control));
-    if (deploys()) outputs.push_back(std::make_unique<Rollout>(site, handover));
+    if (deploys()) outputs.push_back(std::make_unique<Rollout>(site, transfer));
     return outputs;
   }
 

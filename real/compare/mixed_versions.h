@@ -1,8 +1,8 @@
 // MixedVersions: fits the reference of an output to a run in which two versions have written it.
 //
-//   the versions agree, apart from added fields     those fields are left out, and the output is judged as usual
-//   they differ, and each result names its input    each input must have the results of one version or of the other
-//   they differ otherwise                           the output cannot be judged
+// If the versions agree apart from added fields, those fields are left out, and the output is judged as usual. If they
+// differ and each result names its input, each input must have the results of one version or of the other. Otherwise,
+// the output cannot be judged.
 #pragma once
 
 #include <functional>

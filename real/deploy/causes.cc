@@ -169,7 +169,9 @@ void explain_deploy(const Calls& calls, std::vector<scenarios::FailureCause>& ca
   if (whole) replace_all_causes(std::move(*whole), causes);
   for (scenarios::FailureCause& cause : causes) {
     if (cause.pattern == kCrashLoop.name)
-      cause.cure += " After a deploy, that is often state or a record in the other version's format.";
+      cause.cure +=
+          " After a deploy, that is often state or a record in the other version's format. The new version's `setup` "
+          "does not run in a deploy; name what must run as `deploy.migration`.";
     if (const std::string text = deploy.sentences(); !text.empty())
       cause.story = fmt::format("{} {}", text, cause.story);
   }

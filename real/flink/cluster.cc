@@ -102,7 +102,7 @@ std::string latest_stored_checkpoint(const std::filesystem::path& store) {
 }
 
 /// A deploy is a rescale in which the job's files change too.
-class FlinkControl final : public Output, public Handover, private BuiltInServer {
+class FlinkControl final : public Output, public StateTransfer, private BuiltInServer {
  public:
   FlinkControl(Site& site, const ApplicationSpec& spec, const faults::FaultPlan& plan)
       : site_(site), plan_(plan), new_(spec) {
@@ -119,7 +119,7 @@ class FlinkControl final : public Output, public Handover, private BuiltInServer
   void poll() override {
     if (const NodeState state = site_.cluster.state(store_); std::exchange(store_state_, state) != state)
       write("state", state == NodeState::kUp ? "" : state == NodeState::kDown ? "down" : "paused");
-    if (site_.activity().process(coordinator_).finished && handover_ == 0) site_.cluster.launch(coordinator_);
+    if (site_.activity().process(coordinator_).finished && transfer_ == 0) site_.cluster.launch(coordinator_);
     if (const uint32_t current = site_.cluster.incarnation(coordinator_);
         std::exchange(incarnation_, current) != current && requested_ > resumed_ &&
         !contents_of(folder_ / fmt::format("savepoint-{}", requested_)).empty())
@@ -131,18 +131,18 @@ class FlinkControl final : public Output, public Handover, private BuiltInServer
 
   /// Only a savepoint needs the running job. The operator deletes the pods for the other upgrade modes.
   bool suspend(Version to) override {
-    if (handover_ == 0) {
+    if (transfer_ == 0) {
       if (resumed_ < rescales_.size()) return false;
       rescales_.push_back(version(to).flink.facts.parallelism);
-      handover_ = rescales_.size();
+      transfer_ = rescales_.size();
       if (upgrade_mode() != "savepoint") ++requested_;
     }
-    return upgrade_mode() != "savepoint" || (!contents_of(folder_ / fmt::format("savepoint-{}", handover_)).empty() &&
+    return upgrade_mode() != "savepoint" || (!contents_of(folder_ / fmt::format("savepoint-{}", transfer_)).empty() &&
                                              !site_.activity().process(coordinator_).running);
   }
 
   void resume(Version to) override {
-    const size_t number = std::exchange(handover_, 0);
+    const size_t number = std::exchange(transfer_, 0);
     use(to);
     write(fmt::format("deploy-{}", number), "yes");
     if (upgrade_mode() == "savepoint") return;
@@ -291,7 +291,7 @@ class FlinkControl final : public Output, public Handover, private BuiltInServer
   std::vector<uint32_t> rescales_;  // the parallelism of each
   size_t requested_ = 0;
   size_t resumed_ = 0;
-  size_t handover_ = 0;       // the number of the rescale that is a deploy, while it is under way
+  size_t transfer_ = 0;       // the number of the rescale that is a deploy, while it is under way
   uint32_t incarnation_ = 0;  // of the JobManager
   uint32_t early_restarts_ = 0;
   bool compared_ = false;

@@ -18,7 +18,7 @@ void add_flink_roles(const FlinkSpec& spec, const std::string& directory, Setup&
 std::vector<std::string> move_flink(const Command& manager, const MoveFolder& move);
 
 /// Configures the cluster of `site`, and carries out a `rescale` and the storage's faults. It holds no results, and is
-/// the Handover of a deploy. The references must outlive it.
+/// the StateTransfer of a deploy. The references must outlive it.
 std::unique_ptr<Output> flink_control(Site& site, const ApplicationSpec& spec, const faults::FaultPlan& plan);
 
 /// A run is abandoned if the job's code overrides a setting on which its input or its slots depend. These are the

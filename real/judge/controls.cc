@@ -24,8 +24,8 @@ void note_replay(const ControlRun& replay, scenarios::RunResult& run) {
 
 std::string timing_doubt(std::span<const ControlRun> controls, const std::string& output) {
   for (const ControlRun& control : controls) {
-    if (control.passed || control.kind == ControlRun::Kind::kReplay || control.kind == ControlRun::Kind::kPrevious)
-      continue;
+    if (control.kind == ControlRun::Kind::kPrevious) continue;
+    if (control.passed || control.kind == ControlRun::Kind::kReplay) continue;
     if (!control.note.empty() && control.note != output) continue;
     return control.kind == ControlRun::Kind::kBurst
                ? "but a burst of input without a fault does not pass either, so the results may depend on processing "

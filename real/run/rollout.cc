@@ -11,7 +11,7 @@ constexpr Duration kRolloutPoll = 100_ms;
 
 }  // namespace
 
-Rollout::Rollout(Site& site, Handover* handover) : site_(site), handover_(handover) {
+Rollout::Rollout(Site& site, StateTransfer* transfer) : site_(site), transfer_(transfer) {
   for (const RoleSetup& role : site.setup.roles)
     if (role.once && role.next) migration_ = site.setup.roster.nodes_of(role.role).front();
   site.cluster.on_message = [this, others = std::move(site.cluster.on_message)](const Message& message) {
@@ -39,7 +39,7 @@ void Rollout::poll() {
     stage_ = Stage::kSuspending;
   }
   if (stage_ == Stage::kSuspending) {
-    if (handover_ != nullptr && !handover_->suspend(group.version())) return;
+    if (transfer_ != nullptr && !transfer_->suspend(group.version())) return;
     signal(group);
     stage_ = Stage::kStopping;
   }
@@ -76,7 +76,7 @@ bool Rollout::has_migrated(const Group& group) {
 }
 
 void Rollout::signal(const Group& group) {
-  const bool graceful = handover_ == nullptr && group.request.way != faults::kKillStart;
+  const bool graceful = transfer_ == nullptr && group.request.way != faults::kKillStart;
   kill_at_ = site_.now() + (graceful ? group.request.grace : 0_s);
   for (const NodeId node : group.nodes)
     if (graceful && site_.cluster.state(node) != NodeState::kDown)
@@ -93,7 +93,7 @@ bool Rollout::has_ended(const Group& group) {
 
 void Rollout::start(const Group& group) {
   const Version version = group.version();
-  if (handover_ != nullptr) handover_->resume(version);
+  if (transfer_ != nullptr) transfer_->resume(version);
   for (const NodeId node : group.nodes) {
     if (std::exchange(versions_[node], version) != version) site_.cluster.switch_version(node);
     site_.recorder.add({site_.now(), node, ProcessEvent::Kind::kMarked, std::string(mark_of(version))});

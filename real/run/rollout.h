@@ -17,9 +17,9 @@
 namespace wavetank::real {
 
 /// The part of an engine that passes a job's state from one version to the other.
-class Handover {
+class StateTransfer {
  public:
-  virtual ~Handover() = default;
+  virtual ~StateTransfer() = default;
   /// Called until it returns true. The engine's processes are then killed.
   virtual bool suspend(Version to) = 0;
   /// All of them have ended, and are about to start in this version.
@@ -28,8 +28,8 @@ class Handover {
 
 class Rollout final : public Output {
  public:
-  /// Both must outlive it. `handover` is null for programs that run by themselves.
-  Rollout(Site& site, Handover* handover);
+  /// Both must outlive it. `transfer` is null for programs that run by themselves.
+  Rollout(Site& site, StateTransfer* transfer);
 
   void poll() override;
   void describe_waiting(ProgressSurvey& survey) const override;
@@ -53,7 +53,7 @@ class Rollout final : public Output {
   void start(const Group& group);
 
   Site& site_;
-  Handover* handover_;
+  StateTransfer* transfer_;
   std::deque<Group> groups_;  // the first is under way
   Stage stage_ = Stage::kWaiting;
   Time kill_at_;

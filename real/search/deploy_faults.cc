@@ -12,7 +12,7 @@ namespace wavetank::real {
 namespace {
 
 constexpr const char* kDeployRow = "deploy";
-constexpr Duration kInputAfterDeploy = 4_s;
+constexpr Duration kInputAfterDeploy = 1_s;
 
 /// A pass counts only if work was left for the version that started last.
 std::optional<MissedMoment> missed_deploy(const Record& record) {
@@ -80,10 +80,12 @@ class ProgramDeploys {
     return deploy_fault(id, after_start_of(faults::kDeploy, request.work), request);
   }
 
-  /// A process that does not leave its group keeps the next one waiting for a session.
+  /// A process that does not leave its group keeps the next one waiting for a session, and one that ignores SIGTERM
+  /// works on until it is killed.
   Trial& add(const char* way, const char* description, std::vector<faults::Fault> faults, uint32_t steps) const {
     Trial& trial = row_.add(way, description, std::move(faults));
-    trial.length = (request_.wait + request_.work) * (steps - 1) + profile_.startup + kInputAfterDeploy;
+    trial.length =
+        (request_.wait + request_.work) * (steps - 1) + request_.grace + profile_.startup + kInputAfterDeploy;
     trial.waiting = trial.length;
     return trial;
   }
