@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "faults/bad_record.h"
 #include "faults/deploy.h"
 #include "faults/disk_match.h"
 #include "faults/kind.h"
@@ -114,6 +115,8 @@ class Validation final : private SettingsCheck {
     if (fault.kind == kDeploy && vocabulary_.find_event("marked") == nullptr)
       mistake("", "the fault `deploy` needs two versions of a real application",
               "a simulation restarts its nodes with `stop` or `rolling_deploy`");
+    if (fault.kind == kBadRecord && vocabulary_.find_event("marked") == nullptr)
+      mistake("", "the fault `bad_record` needs a real application", "use it with `system: application`");
     if (fault.kind == "kill_child") check_children(fault);
     if (fault.kind == kRollingDeploy) check_fixed_nodes(fault);
   }

@@ -90,7 +90,7 @@ void add_real_options(CLI::App& command, Request& request, std::vector<CLI::Opti
   if (command.get_name() == "explore" || command.get_name() == "test") {
     options.push_back(command.add_flag(
         "--quick", real_request.quick,
-        "Try only about 25 faults, which touch every kind of node, step and fault; or only the deploys"));
+        "Try only about 25 faults, which touch every kind of node, step and fault; or only deploys and bad records"));
     add("--resume", "FILE", real_request.resume,
         "Keep the search's progress in this file, and skip the faults that passed before");
     add("--reference", "FILE", real_request.reference,

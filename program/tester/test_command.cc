@@ -44,6 +44,7 @@ struct TestRequest {
   std::string flink_file;  ///< a jar or a script
   std::string file;
   std::string previous;
+  bool bad_records = false;
   std::string install_recipe;
   std::string show_recipe;
   bool check = false;
@@ -131,6 +132,8 @@ void describe_test(CLI::App& command, TestRequest& own, Request& request, Option
   describe_flink_job(command, own);
   add_text(command, "--previous", own.previous, "FILE",
            "Compare with the version in this scenario, and try the deploy first; --quick then tries only that");
+  command.add_flag("--bad-records", own.bad_records,
+                   "First try malformed records in the input; --quick then tries only those");
   command.add_flag("--check", own.check, "Only check that this machine has all that a test, or the scenario, needs");
   add_text(command, "--show-recipe", own.show_recipe, "NAME", "Print the built-in recipe of a service, to copy it");
   add_text(command, "--install-recipe", own.install_recipe, "NAME|FILE",
@@ -173,6 +176,7 @@ void describe_test(CLI::App& command, TestRequest& own, Request& request, Option
       "  wavetank test --input orders=sample.jsonl --flink job.sql --flink-config deployment.yaml\n"
       "  wavetank test wavetank-test.yaml --html report.html\n"
       "  wavetank test wavetank-test.yaml --quick --previous ../main/wavetank-test.yaml\n"
+      "  wavetank test wavetank-test.yaml --quick --bad-records\n"
       "\n"
       "Exit codes:\n"
       "  0 passed   1 failed   2 usage or set-up error   3 internal error   4 not deterministic\n"
@@ -306,6 +310,7 @@ int test_command_line(const Request& request, const TestRequest& own) {
 
 int run_test(Request request, const TestRequest& own) {
   request.real.testing = true;
+  if (own.bad_records) request.settings.emplace_back("bad_records=true");
   if (!own.previous.empty())
     request.settings.push_back("previous=" + std::filesystem::absolute(own.previous).lexically_normal().string());
   if (!own.show_recipe.empty()) return show_recipe(own.show_recipe);

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "real/application/bad_record_plans.h"
 #include "real/application/duplicated_input.h"
 #include "real/application/pace.h"
 #include "real/compare/awaited_results.h"
@@ -19,6 +20,7 @@
 #include "real/record/flow.h"
 #include "real/run/problems.h"
 #include "real/run/rollout.h"
+#include "real/samples/bad_record.h"
 #include "real/samples/input_id.h"
 #include "real/samples/request_input.h"
 #include "real/samples/sample.h"
@@ -94,6 +96,7 @@ class ApplicationExperiment final : public Experiment {
     }
     if (deploys() && spec_.pace.given())
       problems.refuse("pace", "a deploy is judged by the whole input", "remove `pace`");
+    check_bad_record_faults(scenario(), problems);
     check_installations(spec_, problems);
     engine_->check(problems, isolated);
     if (std::error_code ignored; !std::filesystem::is_directory(spec_.directory, ignored))
@@ -182,6 +185,8 @@ class ApplicationExperiment final : public Experiment {
   }
 
   std::vector<DuplicatedInput> duplicated_inputs() const override { return duplicated_inputs_of(spec_); }
+
+  DeriveBadRecord bad_record_maker() const override { return bad_record_maker_of(spec_); }
 
   std::function<InputId(const InputRecord&)> id_reader() const override { return input_id_reader(spec_); }
 

@@ -55,6 +55,12 @@ class SpecReview {
     if (const Result<Duration> day = parse_virtual_date(spec_.date); !day && !spec_.date.empty())
       add({"date"}, day.error().message);
     check_count({"kafka", "brokers"}, spec_.kafka.brokers);
+    for (const InputSpec& input : spec_.inputs) {
+      if (spec_.backlog && (spec_.bad_records || !input.bad_values.empty()))
+        add({"backlog"}, "bad records join the input while it flows", "remove `backlog` for this test");
+      if (input.preload && !input.bad_values.empty())
+        add({"inputs", input.name, "bad_values"}, "a preloaded input gets no bad records");
+    }
     check_pairs({"setup", "env"}, spec_.setup.env);
     check_pairs({"deploy", "migration", "env"}, spec_.deploy.migration.env);
     std::ranges::move(deploy_mistakes(spec_), std::back_inserter(mistakes_));

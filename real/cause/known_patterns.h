@@ -227,6 +227,14 @@ inline constexpr Pattern kUnflushedBuffer{
     "unflushed-buffer", "A checkpoint covered a record that was only in memory",
     "Let the sink write its buffer and wait for the acknowledgements in `flush` or `snapshotState`, or keep the buffer "
     "in Flink's state. A Kafka sink needs at least `DeliveryGuarantee.AT_LEAST_ONCE`; its default is `NONE`."};
+inline constexpr Pattern kStuckAtBadRecord{
+    "stuck-at-bad-record", "The application did not get past a bad record",
+    "Catch the error of each record, write the record to a topic for dead letters or log it, and go on. If halting is "
+    "intended, list this cause under `known_failures` with `fault: bad_record`."};
+inline constexpr Pattern kLostWithBadRecord{
+    "lost-with-bad-record", "A bad record took good ones with it",
+    "Handle the error of each record by itself. If a whole batch fails, process its records one at a time, and park "
+    "only the one that fails again."};
 inline constexpr Pattern kChangedResults{
     "changed-results", "The new version gives other results than the previous one, without any fault",
     "If the change is intended, add the printed entries to `deploy.accept`. If a field differs from run to run, list "
@@ -277,6 +285,7 @@ inline constexpr Pattern kKnownPatterns[] = {kAtLeastOnceSink,
                                              kLatestOffset,
                                              kLocalCheckpoints,
                                              kForgetfulService,
+                                             kLostWithBadRecord,
                                              kReplayBelowCommit,
                                              kNoAcks,
                                              kNoHighAvailability,
@@ -298,6 +307,7 @@ inline constexpr Pattern kKnownPatterns[] = {kAtLeastOnceSink,
                                              kStartAtEnd,
                                              kStateLostAtDeploy,
                                              kStatelessUpgrade,
+                                             kStuckAtBadRecord,
                                              kUncheckpointedState,
                                              kUndeliveredAfterRestart,
                                              kUnfencedZombie,

@@ -46,7 +46,8 @@ struct OutputComparison {
   Differences regrouped;   ///< records whose results belong together in another way without faults
   Differences outweighed;  ///< sums that are higher, but have skipped an addend
   Differences rounded;     ///< right if their numbers are doubles, and wrong if they are decimals
-  size_t copies = 0;       ///< of `duplicated`, those that are equal to an expected result
+  Differences near_bad_record;       ///< of good records, with values that a bad record may or may not have changed
+  size_t copies = 0;                 ///< of `duplicated`, those that are equal to an expected result
   bool untraced_loss = false;        ///< no field names the input of a lost result
   std::vector<size_t> lost_inputs;   ///< as far as the lost results name them
   std::vector<size_t> wrong_inputs;  ///< likewise, of those that have other values

@@ -133,6 +133,9 @@ std::vector<Ruling> guess_rulings(const JudgedOutput& output, const OutputCompar
        fmt::format("but without faults there is one list for each `{}`. If a list is one result, set `compare: [{}]`; "
                    "if each item counts by itself, set `updates: false`",
                    reference.contract.grouped_by, list.empty() ? std::string(kValueField) : list)},
+      {&found.near_bad_record, "with other values", Ruling::Weight::kDoubt,
+       "which is harmless only if they hold a total that includes the bad record, or an offset. If so, list that field "
+       "under `ignore`; if no other record may change it, list it under `exact`"},
       {&found.rounded, "different in the last digits", Ruling::Weight::kDoubt,
        "which is a rounding error if the application computes with doubles, and a mistake if it uses decimals. Round "
        "the number before it is written, or list its field under `ignore`"},

@@ -10,6 +10,7 @@
 
 #include "env/counted.h"
 #include "real/cause/story.h"
+#include "real/compare/bad_record_rule.h"
 #include "real/compare/contract_terms.h"
 #include "real/compare/failed_requests.h"
 #include "real/compare/other_readings.h"
@@ -36,7 +37,9 @@ class Verdicts {
       : review_(review),
         record_(record),
         input_(review.input()),
-        letters_(review.dead_letters()),
+        bad_records_(record, input_),
+        // A good record that is parked with a bad one has lost its results.
+        letters_(bad_records_.applies() ? DeadLetters() : review.dead_letters()),
         requests_(record, review),
         last_failed_(record.last_failed_request()),
         caught_up_(caught_up),
@@ -47,11 +50,13 @@ class Verdicts {
     run_.counts.output_records += std::ranges::count(output.observed.records, true, &StoredRecord::current);
     if (run_.real) std::ranges::move(contract_terms(output, input_), std::back_inserter(run_.real->contract));
     if (!output.has_reference) {
-      if (!output.dead_letters && !output.observed.records.empty()) unknown_topics_.push_back(output.spec.name);
+      if (!output.dead_letters && !output.observed.records.empty() && !bad_records_.applies())
+        unknown_topics_.push_back(output.spec.name);
       return;
     }
-    const OutputComparison found = compare_output(
-        output.reference.contract, {requests_.expected_of(output), output.effects, letters_.inputs}, input_);
+    OutputComparison found = compare_output(output.reference.contract,
+                                            {requests_.expected_of(output), output.effects, letters_.inputs}, input_);
+    has_excuses_ = bad_records_.excuse(output, found);
     add_finding(output, found);
     if (output.reference.doubt.empty() && !requests_.obscures(output))
       judgement_.missing += found.lost.size() + found.lower.size() + found.impossible.size() + found.changed.size();
@@ -68,7 +73,8 @@ class Verdicts {
     if (findings_.empty()) finding_of(false).waivers.emplace_back("the application has no output that is judged");
     for (auto& [exactly_once, finding] : findings_) {
       add_common_waivers(finding);
-      if (!doubt.empty()) finding.waivers.push_back(doubt);
+      for (const std::string& each : {doubt, bad_records_.doubt()})
+        if (!each.empty()) finding.waivers.push_back(each);
       finding.verdict = finding.violations > 0    ? Verdict::kViolated
                         : finding.waivers.empty() ? Verdict::kHolds
                                                   : Verdict::kWaived;
@@ -79,7 +85,8 @@ class Verdicts {
       run_.caveats.push_back(
           fmt::format("The faults sent {} to a topic for dead letters. Their results count as diverted, not as lost.",
                       quantity(letters_.count, "record")));
-    if (std::string caveat = requests_.caveat(); !caveat.empty()) run_.caveats.push_back(std::move(caveat));
+    for (const std::string& caveat : {requests_.caveat(), bad_records_.caveat()})
+      if (!caveat.empty()) run_.caveats.push_back(caveat);
     std::ranges::move(self_test_lines_, std::back_inserter(run_.caveats));
     std::ranges::sort(judgement_.lost);
     std::ranges::sort(judgement_.wrong);
@@ -130,10 +137,14 @@ class Verdicts {
                                       Finding& finding) const {
     std::vector<Ruling> rulings = rulings_on(output, found, letters_, caught_up_);
     for (Ruling& ruling : rulings) requests_.weigh(output, found, ruling);
+    // Another reading would count the results of a bad record again.
+    const bool is_violated = std::ranges::count(rulings, Ruling::Weight::kViolation, &Ruling::weight) != 0;
     const std::string guess =
-        doubt_of_other_readings({output, found, rulings, letters_, requests_, caught_up_}, review_);
+        has_excuses_ && !is_violated
+            ? ""
+            : doubt_of_other_readings({output, found, rulings, letters_, requests_, caught_up_}, review_);
     const std::string timing = timing_doubt(record_.header.controls, output.spec.name);
-    if (!guess.empty() && std::ranges::count(rulings, Ruling::Weight::kViolation, &Ruling::weight) == 0)
+    if (!guess.empty() && !is_violated)
       finding.waivers.push_back(fmt::format("{} may have damaged results, {}", output.spec.name, guess));
     for (Ruling& ruling : rulings) {
       // No timing makes an application write the very same result twice.
@@ -254,6 +265,8 @@ class Verdicts {
   const OutputReview& review_;
   const Record& record_;
   const InputIndex& input_;
+  BadRecordRule bad_records_;
+  bool has_excuses_ = false;  // in the current output
   DeadLetters letters_;
   FailedRequests requests_;
   const InputEntry* last_failed_;

@@ -12,6 +12,7 @@
 #include "faults/judge.h"
 #include "faults/recovery_outage.h"
 #include "faults/waiver.h"
+#include "real/cause/bad_record.h"
 #include "real/judge/account.h"
 #include "real/judge/causes.h"
 #include "real/judge/client_facts.h"
@@ -284,6 +285,7 @@ scenarios::RunResult judge(const OutputJudge& experiment, const Record& record, 
   conclude_with_controls(header.controls, run);
   run.real->causes =
       causes_of({experiment, calls, output.results, data->damage, data->checks, obstacle, patterns}, run);
+  explain_bad_records(calls, output.damaged, run.real->causes);
   experiment.explain_versions(calls, run);
   if (!run.real->causes.empty()) run.real->cause = run.real->causes.front();
   return run;

@@ -268,6 +268,17 @@ struct PreviousOutput {
   bool exactly_once = false;
 };
 
+/// A malformed record that a fault has added to an input. It is in that input's stream, and not in Record::input.
+struct BadRecord {
+  InputEntry entry;
+  std::string damage;        ///< as faults::BadRecordRequest has it
+  std::string description;   ///< follows "a record that": "lacks the field `cents`"
+  std::string excerpt = {};  ///< the beginning of its value, for people
+  uint32_t base = 0;         ///< the good record before it, from which it was derived; an index into Record::input
+  /// Its key and the values of its fields before the damage, which a result may have taken from it.
+  std::vector<std::string> values = {};
+};
+
 /// What the run was. The file has it on its first line.
 struct RecordHeader {
   std::string scenario;  ///< as a scenario file, without the values of environment variables
@@ -294,6 +305,7 @@ struct RecordHeader {
   std::vector<scenarios::ClientFact> measurements = {};
   std::vector<PreviousOutput> previous_outputs = {};  ///< empty unless the run involves two versions
   std::vector<std::string> accepted_changes = {};     ///< the entries of `deploy.accept` that are for this change
+  std::vector<BadRecord> bad_records = {};
 };
 
 struct TimeSpan {
@@ -369,11 +381,12 @@ BOOST_DESCRIBE_STRUCT(StrictOutputs, (), (ordered, without_duplicates))
 BOOST_DESCRIBE_STRUCT(TopicSchema, (), (topic, text))
 BOOST_DESCRIBE_STRUCT(ControlRun, (), (kind, passed, note))
 BOOST_DESCRIBE_STRUCT(PreviousOutput, (), (name, ignore, identity, exactly_once))
+BOOST_DESCRIBE_STRUCT(BadRecord, (), (entry, damage, description, excerpt, base, values))
 BOOST_DESCRIBE_STRUCT(RecordHeader, (),
                       (scenario, path, seed, kafka_version, began_unix_ms, query, nodes, inputs, parallel_runs,
                        longest_stall, strict, schemas, digest, preloaded, flink_version, checkpoint_interval,
                        replaced_settings, unknown_calls, controls, flink_facts, measurements, previous_outputs,
-                       accepted_changes))
+                       accepted_changes, bad_records))
 BOOST_DESCRIBE_STRUCT(TimeSpan, (), (from, to))
 BOOST_DESCRIBE_STRUCT(FaultOutcome, (), (ledger, disrupted, lanes))
 BOOST_DESCRIBE_STRUCT(Record, (),

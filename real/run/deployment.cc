@@ -96,6 +96,7 @@ void Deployment::keep_topic_records() {
 
 void Deployment::begin_input() {
   site_.input_began = true;
+  input_.begin();
   site_.recorder.record().header.began_unix_ms = site_.world.loop.unix_ms();
   site_.recorder.begin_input(site_.cluster.reset_clock());
   if (site_.world.machines != nullptr) site_.world.machines->begin(site_.recorder.record());
@@ -216,6 +217,7 @@ void Deployment::read_back(bool followed) {
 Record Deployment::snapshot() {
   Record copy = site_.recorder.record();
   input_.duplicates().merge_copies(copy);
+  input_.bad_records().move_to_header(copy);
   copy.ending.ended = site_.now();
   copy.header.longest_stall = site_.longest_stall;
   copy.logs = site_.cluster.logs();

@@ -10,6 +10,7 @@
 #include "real/judge/output_judge.h"
 #include "real/progress/activity.h"
 #include "real/proxy/input_ids.h"
+#include "real/run/bad_records.h"
 #include "real/run/duplicates.h"
 #include "real/run/setup.h"
 #include "scenarios/text/problem.h"
@@ -56,6 +57,8 @@ class Experiment : public OutputJudge {
   virtual Result<std::unique_ptr<InputSource>> input(uint64_t seed) const = 0;
   /// The inputs of which a share is sent twice.
   virtual std::vector<DuplicatedInput> duplicated_inputs() const { return {}; }
+  /// Null if the fault `bad_record` cannot be used.
+  virtual DeriveBadRecord bad_record_maker() const { return nullptr; }
   /// Finds the id by which the relay follows a record through the services; null: it follows none.
   virtual std::function<InputId(const InputRecord&)> id_reader() const { return nullptr; }
   /// The topics that hold results, as far as `activity` shows them.

@@ -45,6 +45,7 @@ InputFeeder::InputFeeder(Site& site, const Experiment& experiment, bool burst)
     : site_(site),
       source_(open_input(experiment, site.recorder.record().header.seed)),
       duplicates_(experiment.duplicated_inputs(), site.recorder.record().header.seed),
+      bad_records_(experiment.bad_record_maker()),
       id_of_(has_servers(site.setup) ? experiment.id_reader() : nullptr),
       burst_(burst) {}
 
@@ -54,6 +55,14 @@ void InputFeeder::connect() {
                                             site_.recorder.record().header.inputs);
   });
   site_.wake_at(site_.now());
+}
+
+void InputFeeder::begin() {
+  site_.cluster.on_message = [this, others = std::move(site_.cluster.on_message)](const Message& message) {
+    if (message.type != message_type(faults::kBadRecord)) return others ? others(message) : void();
+    bad_records_.request(decode<faults::BadRecordRequest>(message.head).value());
+    site_.wake_at(site_.now());
+  };
 }
 
 void InputFeeder::write_early_input() {
@@ -119,14 +128,22 @@ void InputFeeder::send_due_records() {
   for (size_t sent = 0; sent < kRecordsPerStep; ++sent) {
     const Time due = source_->next_due();
     std::optional<InputRecord> next;
-    if (due != Time::never() && std::min(due, last_due()) <= reached) next = source_->peek(began_ms, now);
+    if (due != Time::never() && (std::min(due, last_due()) <= reached || bad_records_.hurries()))
+      next = source_->peek(began_ms, now);
     const size_t index = record.input.size();
     if (const Duplicates::Copy* const copy = duplicates_.next_copy(reached, next ? &*next : nullptr)) {
       if (!send(copy->record, due_at(now), now)) return;
       duplicates_.note_sent(*copy, index, site_.input_began ? now : Time{});
       continue;
     }
-    if (!next || !send(*next, due_at(due), now)) return;
+    if (!next) return;
+    if (const InputRecord* const bad = bad_records_.before(*next)) {
+      if (!send(*bad, now, now)) return;
+      bad_records_.note_bad(*next, index);
+      continue;
+    }
+    if (!send(*next, bad_records_.hurries() ? std::min(due_at(due), now) : due_at(due), now)) return;
+    bad_records_.note_good(*next, index);
     if (id_of_) site_.ids.add(id_of_(*next), static_cast<uint32_t>(index));
     duplicates_.note_original(*next, index, due, last_due());
     source_->advance();

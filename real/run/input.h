@@ -20,6 +20,8 @@ class InputFeeder {
 
   /// When the topics exist. A run without Kafka does not call it.
   void connect();
+  /// At time 0. From now on, it takes the requests of the fault `bad_record`.
+  void begin();
   /// A task of the loop.
   void poll();
   /// Before the application starts: writes the backlog, or the preloaded topics.
@@ -28,6 +30,7 @@ class InputFeeder {
   void finish_preloading();
   const RequestSender& requests() const { return requests_; }
   const Duplicates& duplicates() const { return duplicates_; }
+  const BadRecords& bad_records() const { return bad_records_; }
 
   /// From now on, the input's schedule runs this many times as fast as the clock; 0 stops it.
   void set_speed(double speed);
@@ -56,6 +59,7 @@ class InputFeeder {
   Site& site_;
   std::unique_ptr<InputSource> source_;
   Duplicates duplicates_;
+  BadRecords bad_records_;
   std::function<InputId(const InputRecord&)> id_of_;  // null: no id is followed
   bool burst_;
   double speed_ = 1;

@@ -48,6 +48,7 @@ inline constexpr const char* kLate = "late requests and replies";
 inline constexpr const char* kBrokers = "broker failures";
 inline constexpr const char* kServices = "services";
 inline constexpr const char* kDeploys = "deploys";
+inline constexpr const char* kBadRecords = "bad records";
 inline constexpr const char* kDisks = "power failures and disk errors";
 }  // namespace fault_group
 

@@ -51,6 +51,7 @@ void put_first(std::vector<Trial> requested, SearchDepth depth, FaultSet& set) {
 FaultSet generate_faults(const SearchSubject& subject, const SearchScope& scope, SearchDepth depth) {
   FaultTable table(scope);
   add_deploy_faults(subject, table);
+  add_bad_record_faults(subject, table);
   add_node_faults(subject, table);
   for (const Profile* program : subject.profile.each_program()) add_step_faults(subject, {table, *program});
   for (const Profile& service : subject.profile.services) add_step_faults(subject, {table, service});

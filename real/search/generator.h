@@ -4,6 +4,7 @@
 //   each step       x  lost, late, reset, errors, signals before and after             (step_faults.cc)
 //   each change     x  while idle, while busy, while a peer is slow                    (ownership_faults.cc)
 //   a deploy        x  stop and start, rolling, kill, rollback                         (deploy_faults.cc)
+//   each input      x  a record that is cut short, empty, incomplete, or too large     (bad_record_faults.cc)
 //
 // The adapters then add the errors and moments of their protocols, and breadth_first() orders the whole. Only the rows
 // that the user has requested stay in front of that order.
@@ -35,6 +36,8 @@ Trial combined(const Trial& first, const Trial& second, const Profile& profile, 
 void add_node_faults(const SearchSubject& subject, FaultTable& table);
 /// Adds nothing unless the scenario has `previous`.
 void add_deploy_faults(const SearchSubject& subject, FaultTable& table);
+/// Adds nothing unless the scenario has `bad_records`, or an input has `bad_values`.
+void add_bad_record_faults(const SearchSubject& subject, FaultTable& table);
 void add_step_faults(const SearchSubject& subject, const TrialMaker& maker);
 void add_ownership_faults(const SearchSubject& subject, const TrialMaker& maker);
 

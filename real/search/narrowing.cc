@@ -15,7 +15,6 @@
 #include "real/search/run_batch.h"
 #include "real/search/trial_verdict.h"
 #include "real/search/variation.h"
-#include "real/spec/versions.h"
 #include "scenarios/text/fault_text.h"
 
 namespace wavetank::real {
@@ -82,9 +81,8 @@ class Narrowing {
       sentences.emplace_back("The search reduced the input, so more results can be affected at the full rate.");
     if (!needed_.empty())
       sentences.push_back(fmt::format("It does not fail in this way without {}.", fmt::join(needed_, ", or without ")));
-    // A deploy takes its steps when the application is ready for them, so it has no moment to move.
-    if (const std::string window = has_deploy(faults::FaultPlan{trial_.faults}) ? "" : move_last_fault();
-        !window.empty())
+    // A deploy waits for the application, and a bad record for its neighbours, so neither has a moment to move.
+    if (const std::string window = trial_.requested ? "" : move_last_fault(); !window.empty())
       sentences.push_back(window);
     failure_.narrowness = fmt::format("{}", fmt::join(sentences, " "));
   }

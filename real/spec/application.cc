@@ -162,6 +162,8 @@ const OptionTable& input_options() {
        option("duplicate", &I::duplicate,
               "The share of the records that is sent twice, as by an upstream retry, to test that the application "
               "removes duplicates. The fault-free runs and the search send each record once."),
+       option("bad_values", &I::bad_values, "Malformed values of your own. A search sends each as one more bad record.")
+           .without_secrets(),
        option("rate", &I::rate,
               "How fast the records are sent. By default they take 10s, or several checkpoints of a Flink job, at up "
               "to 1000/s.")});
@@ -311,6 +313,9 @@ const OptionTable& application_options() {
        scenarios::collection("outputs", "How the results are judged, by name. Topics that are not listed are found."),
        scenarios::collection("known_failures",
                              "Failures that the team accepts, by name. They are reported, and do not fail the test."),
+       option("bad_records", &A::bad_records,
+              "A search first adds malformed records to the input, whose neighbours must still get their results. "
+              "`--bad-records` sets it."),
        option("previous", &A::previous,
               "The scenario of the version that is deployed now. The test then compares the two, and tries the deploy. "
               "`--previous` sets it, and `none` is no file.")

@@ -53,6 +53,7 @@ struct InputSpec {
   Duration timeout = 10_s;
   bool preload = false;
   Probability duplicate = {};  ///< the share of the records that is sent twice
+  std::vector<std::string> bad_values = {};
   // These two are no keys. The reader copies them from the service that is a schema registry.
   std::string registry_schemas = {};
   bool built_in_registry = false;
@@ -154,7 +155,8 @@ struct ApplicationSpec {
   std::string time = "auto";
   scenarios::PaceSpec pace = {};
   std::vector<scenarios::Problem> recipe_problems = {};  ///< no key: why a recipe's file cannot be read
-  std::string previous = {};                             ///< the reader resolves it against the scenario's folder
+  bool bad_records = false;
+  std::string previous = {};  ///< the reader resolves it against the scenario's folder
   DeploySpec deploy = {};
   // These are no keys. See versions.h.
   std::shared_ptr<const scenarios::Scenario> previous_scenario =

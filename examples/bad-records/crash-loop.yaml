@@ -1,0 +1,8 @@
+# A malformed order ends the process, which reads it again after each restart.
+version: 1
+name: invoices
+system: application
+time: virtual
+workers: {command: [python3, invoices.py]}
+inputs:
+  orders: {file: orders.jsonl, records: 60, unique: id, key: customer, partitions: 2}

@@ -1,0 +1,12 @@
+// The faults `bad_record` of a scenario, and what keeps a run from carrying them out.
+#pragma once
+
+#include "real/run/problems.h"
+#include "scenarios/scenario.h"
+
+namespace wavetank::real {
+
+/// `scenario` is an application's.
+void check_bad_record_faults(const scenarios::Scenario& scenario, ProblemList& problems);
+
+}  // namespace wavetank::real

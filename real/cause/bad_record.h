@@ -1,0 +1,16 @@
+// The account of a failure in a run with a bad record.
+#pragma once
+
+#include <vector>
+
+#include "real/cause/calls.h"
+#include "real/cause/damage.h"
+#include "scenarios/real_run.h"
+
+namespace wavetank::real {
+
+/// Begins each story with the bad record. If that was the only fault, a stall and a loss get its own patterns.
+void explain_bad_records(const Calls& calls, const std::vector<DamagedResult>& damaged,
+                         std::vector<scenarios::FailureCause>& causes);
+
+}  // namespace wavetank::real

@@ -1,0 +1,206 @@
+// Fields are changed in place, so that the damage is the only thing that is wrong with a record.
+#include "real/samples/bad_record.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+#include <optional>
+
+#include "env/escape.h"
+#include "env/text.h"
+#include "real/samples/field_text.h"
+#include "real/samples/fields.h"
+#include "real/samples/input_id.h"
+
+namespace wavetank::real {
+namespace {
+
+namespace damage = faults::damage;
+
+/// Just below Kafka's default limit of 1 MiB for a batch, and its clients' default of 1,000,000 bytes.
+constexpr size_t kLargeRecord = 950'000;
+constexpr size_t kExcerptOfBadRecord = 120;
+
+char separator_of_line(const std::string& value) {
+  const std::string_view usual = ",;\t|";
+  return *std::ranges::max_element(usual, {}, [&](char each) { return std::ranges::count(value, each); });
+}
+
+std::optional<FieldPlace> place_of_field(const std::string& value, const std::string& field) {
+  if (!json_of_record(value).empty()) return find_json_field(value, field);
+  if (has_control_bytes(value)) return std::nullopt;
+  size_t column = 1;
+  if (field != kValueField && (!parse_option(field, column) || column == 0)) return std::nullopt;
+  return find_cell(value, separator_of_line(value), column - 1);
+}
+
+/// A value of the same form, which a sample is unlikely to have. `number` tells the id from the key.
+std::string own_value_like(const std::string& text, int number) {
+  constexpr size_t kUuidLength = 36;
+  if (text.size() == kUuidLength && std::ranges::count(text, '-') == 4)
+    return fmt::format("badbadba-0000-4000-8000-00000000000{}", number);
+  const size_t digits = text.find_last_not_of("0123456789") + 1;
+  if (digits < text.size()) return fmt::format("{}9999999{}", text.substr(0, digits), number);
+  return number == 1 ? "badid" : "badkey";
+}
+
+void replace_in_record(const std::string& text, const std::string& own, InputRecord& record) {
+  if (text.empty()) return;
+  if (record.key)
+    if (const FieldPlace place = id_in_key(*record.key); place.text == text) place.replace(*record.key, own);
+  if (!record.value) return;
+  for (const auto& [field, value] : split_value(*record.value))
+    if (const std::optional<FieldPlace> place = place_of_field(*record.value, field); place && value.text == text)
+      place->replace(*record.value, own);
+}
+
+InputRecord with_own_identity(InputRecord record, const std::string& id) {
+  replace_in_record(id, own_value_like(id, 1), record);
+  const std::string key = record.key ? id_in_key(*record.key).text : "";
+  if (key.empty() || key == own_value_like(id, 1)) return record;
+  // Kafka's serializers write a number in a fixed size.
+  if (record.key && has_control_bytes(*record.key))
+    record.key->back() = static_cast<char>(~record.key->back());
+  else
+    replace_in_record(key, own_value_like(key, 2), record);
+  return record;
+}
+
+/// Changes the JSON of `value`, and keeps a schema registry's prefix.
+template <class Edit>
+void edit_json(std::string& value, Edit edit) {
+  const std::string_view text = json_of_record(value);
+  auto json = nlohmann::ordered_json::parse(text, nullptr, false);
+  if (!json.is_object()) return;
+  edit(json);
+  value.replace(static_cast<size_t>(text.data() - value.data()), text.size(), json.dump());
+}
+
+/// The object that has the last part of the dotted `path`, which is then all that is left of it.
+nlohmann::ordered_json& parent_of_field(nlohmann::ordered_json& json, std::string& path) {
+  const size_t dot = path.find('.');
+  if (json.contains(path) || dot == std::string::npos || !json.contains(path.substr(0, dot))) return json;
+  nlohmann::ordered_json& inner = json[path.substr(0, dot)];
+  return inner.is_object() ? parent_of_field(inner, path.erase(0, dot + 1)) : json;
+}
+
+void damage_field(const faults::BadRecordRequest& request, const FieldPlace& place, std::string& value) {
+  const bool removes = request.damage == damage::kMissingField;
+  if (!json_of_record(value).empty())
+    return edit_json(value, [&](nlohmann::ordered_json& json) {
+      std::string name = request.field;
+      nlohmann::ordered_json& parent = parent_of_field(json, name);
+      if (removes)
+        parent.erase(name);
+      else if (parent[name].is_string())
+        parent[name] = 99999993;
+      else
+        parent[name] = "text";
+    });
+  if (!removes) return place.replace(value, number_in(place.text) ? "text" : "99999993");
+  const size_t quotes = place.syntax == FieldPlace::Syntax::kQuotedCell ? 1 : 0;
+  const size_t begin = place.begin - quotes;
+  value.erase(begin > 0 ? begin - 1 : 0, place.size + 2 * quotes + 1);
+}
+
+/// Within a text field, where the record keeps its structure.
+size_t place_for_bytes(const std::string& value) {
+  size_t at = value.size();
+  for (const std::string& field : changeable_fields(value))
+    if (const std::optional<FieldPlace> place = place_of_field(value, field);
+        place && place->syntax != FieldPlace::Syntax::kJsonLiteral && !number_in(place->text))
+      at = place->begin + place->size;
+  return at;
+}
+
+void enlarge(size_t size, std::string& value) {
+  const std::string padding(size - std::min(size, value.size()), 'x');
+  if (json_of_record(value).starts_with('{'))
+    edit_json(value, [&](nlohmann::ordered_json& json) { json["padding"] = padding; });
+  else
+    value.insert(place_for_bytes(value), padding);
+}
+
+size_t large_size_for(const ApplicationSpec& spec) {
+  constexpr std::string_view kLimit = "message.max.bytes=";
+  size_t size = kLargeRecord;
+  for (const std::string& property : spec.kafka.properties)
+    if (size_t limit = 0; property.starts_with(kLimit) && parse_option(property.substr(kLimit.size()), limit))
+      size = std::min<size_t>(limit / 10 * 9, 16 * kLargeRecord);
+  return size;
+}
+
+/// False if the record lacks the field.
+bool apply_damage(const faults::BadRecordRequest& request, const ApplicationSpec& spec, InputRecord& record) {
+  std::string value = record.value.value_or("");
+  if (!request.field.empty()) {
+    const std::optional<FieldPlace> place = place_of_field(value, request.field);
+    if (!place) return false;
+    damage_field(request, *place, value);
+  } else if (request.damage == damage::kCutShort) {
+    value.resize(value.size() / 2);
+  } else if (request.damage == damage::kInvalidUtf8) {
+    value.insert(place_for_bytes(value), "\xff\xfe");
+  } else if (request.damage == damage::kLarge) {
+    enlarge(large_size_for(spec), value);
+  } else {
+    value = request.value;
+  }
+  record.value = request.damage == damage::kNull ? std::nullopt : std::optional(std::move(value));
+  return true;
+}
+
+std::string excerpt_of_bytes(const std::string& value) {
+  std::string text;
+  for (const unsigned char c : value.substr(0, kExcerptOfBadRecord))
+    text += c >= ' ' && c < 0x7f ? std::string(1, static_cast<char>(c)) : fmt::format("\\x{:02x}", c);
+  return value.size() > kExcerptOfBadRecord ? text + "…" : text;
+}
+
+}  // namespace
+
+const InputSpec* input_for(const faults::BadRecordRequest& request, const ApplicationSpec& spec) {
+  const auto found = std::ranges::find_if(spec.inputs, [&](const InputSpec& input) {
+    return !input.preload && (request.input.empty() || input.name == request.input);
+  });
+  return found != spec.inputs.end() ? &*found : nullptr;
+}
+
+std::vector<std::string> changeable_fields(const std::string& value) {
+  std::vector<std::string> fields;
+  for (const auto& [field, content] : split_value(value))
+    if (field != kValueField && place_of_field(value, field)) fields.push_back(field);
+  return fields;
+}
+
+std::string damage_text(const faults::BadRecordRequest& request) {
+  const std::string& kind = request.damage;
+  if (kind == damage::kMissingField) return fmt::format("lacks the field `{}`", request.field);
+  if (kind == damage::kWrongType) return fmt::format("has the wrong type in `{}`", request.field);
+  if (kind == damage::kGiven) return fmt::format("is `{}`", excerpt_of_bytes(request.value));
+  if (kind == damage::kEmpty) return "is empty";
+  if (kind == damage::kNull) return "has no value";
+  if (kind == damage::kInvalidUtf8) return "has invalid UTF-8";
+  return kind == damage::kLarge ? "is very large" : "is cut short";
+}
+
+DeriveBadRecord bad_record_maker_of(const ApplicationSpec& spec) {
+  return [&spec, id_of = input_id_reader(spec)](const faults::BadRecordRequest& request,
+                                                const InputRecord& good) -> std::optional<DerivedRecord> {
+    const InputSpec* const input = input_for(request, spec);
+    if (input == nullptr || input->name != good.topic || !good.value) return std::nullopt;
+    DerivedRecord derived{with_own_identity(good, id_of ? id_of(good).text : ""),
+                          {.damage = request.damage, .description = damage_text(request)}};
+    InputRecord& record = derived.record;
+    const bool is_given = request.damage == damage::kGiven;
+    for (const auto& [field, value] : split_value(is_given ? request.value : record.value.value_or("")))
+      derived.facts.values.push_back(value.text);
+    if (record.key) derived.facts.values.push_back(scalar_value(*record.key).text);
+    if (!apply_damage(request, spec, record)) return std::nullopt;
+    derived.facts.excerpt = excerpt_of_bytes(record.value.value_or(""));
+    return derived;
+  };
+}
+
+}  // namespace wavetank::real
