@@ -64,7 +64,7 @@ foreach(name barrier systems cli)
 endforeach()
 
 # tests/cli/*_test.py and tests/cli/*.sh drive the program, whose path is their first argument.
-set(suites_of_the_tester accounts cause_groups contract flink_job_files known_failures real recipes record secrets
+set(suites_of_the_tester accounts bad_records cause_groups contract flink_job_files known_failures real recipes record secrets
                          services)
 file(GLOB programs CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tests/cli/*_test.py)
 foreach(program ${programs})

@@ -170,6 +170,7 @@ class ApplicationExperiment final : public Experiment {
       add_previous_version(ApplicationExperiment(previous_alone(), earlier).setup(), spec_, setup);
     }
     add_request_inputs(spec_, setup);
+    setup.engine_faults.emplace_back(faults::kBadRecord);
     std::vector<Alias> taken = setup.kafka.aliases;
     for (RoleSetup& role : setup.roles) {
       std::erase_if(role.aliases, [&](const Alias& alias) { return std::ranges::count(taken, alias) != 0; });

@@ -17,7 +17,7 @@ namespace {
 
 std::string bad_record_sentence(const BadRecord& bad) {
   const bool shows_value = !bad.excerpt.empty() && bad.damage != faults::damage::kGiven;
-  return fmt::format("As {}, Wavetank sent a record that {}{}.", place_text(bad.entry), bad.description,
+  return fmt::format("Wavetank added {}, a record that {}{}.", place_text(bad.entry), bad.description,
                      shows_value ? ": `" + bad.excerpt + "`" : "");
 }
 

@@ -25,14 +25,20 @@ using scenarios::Outcome;
 /// Even the slowest application gets so many, because a fault needs records before it and after it.
 constexpr uint64_t kFewestRecords = 20;
 
+/// Each bad record has a run of its own, which needs only some neighbours in each partition.
+constexpr uint64_t kRecordsAroundBadOne = 60;
+
 bool can_show_loss(const LearntOutput& output) { return output.doubt.empty() && !output.dead_letters; }
 
 class FaultFreeRuns {
  public:
   FaultFreeRuns(const scenarios::Scenario& given, const FaultFreeSettings& settings, ReferenceKeeper& keeper)
       : given_(given), settings_(settings), keeper_(keeper), runtime_(runtime_of(given)), outcome_{given} {
-    if (spec() != nullptr && settings.searches && !runtime_.paces_input())
-      extend_input(needs_ = input_needs(*spec(), settings.quick));
+    if (spec() == nullptr || !settings.searches || runtime_.paces_input()) return;
+    needs_ = input_needs(*spec(), settings.quick);
+    if (settings.quick && spec()->bad_records && spec()->previous.empty())
+      needs_.records = std::min(needs_.records, kRecordsAroundBadOne);
+    extend_input(needs_);
   }
 
   Result<FaultFreeOutcome> run() {

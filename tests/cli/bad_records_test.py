@@ -56,7 +56,7 @@ class BadRecordsTest(unittest.TestCase):
         run = self.results(1, "skip-batch, copy", "--bad-records", "--quick")["runs"][-1]
         cause = run["real"]["cause"]
         self.assertEqual(cause["pattern"], "lost-with-bad-record")
-        self.assertRegex(cause["story"], r"As request \d+ of orders, Wavetank sent a record that is cut short")
+        self.assertRegex(cause["story"], r"Wavetank added request \d+ of orders, a record that is cut short")
         self.assertIn(cause["story"], self.wavetank(0, "report", run["real"]["record"]))
         self.assertIn("exactly the run", self.wavetank(1, "test", run["reproducer"]))
 
