@@ -37,6 +37,7 @@ constexpr std::string_view kCodeOverrides = "the job's code overrides its config
 constexpr uint16_t kZooKeeperClientPort = 2181;
 /// A job may fail until a topic that it has asked for is created.
 constexpr uint32_t kMostRestartsBeforeInput = 4;
+constexpr uint32_t kStartsOfRefusedJob = 2;
 
 /// The jars that a command names by their absolute paths, also within a class path.
 std::vector<std::filesystem::path> jars_of(const Command& command) {
@@ -117,6 +118,7 @@ class FlinkControl final : public Output, public StateTransfer, private BuiltInS
   }
 
   void poll() override {
+    end_refused_job();
     if (const NodeState state = site_.cluster.state(store_); std::exchange(store_state_, state) != state)
       write("state", state == NodeState::kUp ? "" : state == NodeState::kDown ? "down" : "paused");
     if (site_.activity().process(coordinator_).finished && transfer_ == 0) site_.cluster.launch(coordinator_);
@@ -144,6 +146,7 @@ class FlinkControl final : public Output, public StateTransfer, private BuiltInS
   void resume(Version to) override {
     const size_t number = std::exchange(transfer_, 0);
     use(to);
+    deployed_at_ = site_.now();
     write(fmt::format("deploy-{}", number), "yes");
     if (upgrade_mode() == "savepoint") return;
     const std::string checkpoint = upgrade_mode() == "last-state" ? latest_stored_checkpoint(folder_) : "";
@@ -182,6 +185,24 @@ class FlinkControl final : public Output, public StateTransfer, private BuiltInS
     return which == Version::kPrevious && previous_ ? *previous_ : new_;
   }
   const std::string& upgrade_mode() const { return new_.flink.facts.upgrade_mode; }
+
+  /// A JobManager exits if Flink refuses the snapshot. Each further start would cost seconds, and end in the same way.
+  void end_refused_job() {
+    const Activity::Process& manager = site_.activity().process(coordinator_);
+    if (deployed_at_ == Time::never() || manager.exit.empty() || manager.exits < kStartsOfRefusedJob ||
+        site_.cluster.state(coordinator_) != NodeState::kUp)
+      return;
+    const Record& record = site_.recorder.record();
+    const auto may_explain_it = [](const faults::LedgerEntry& each) {
+      return each.started && each.kind != faults::kDeploy;
+    };
+    if (std::ranges::any_of(record.faults.ledger, may_explain_it) ||
+        first_named(flink_events(record), "job.running", {deployed_at_}) != nullptr)
+      return;
+    site_.cluster.retire(coordinator_);
+    site_.recorder.add({site_.now(), coordinator_, ProcessEvent::Kind::kMarked,
+                        "job.failed: the JobManager exits whenever it starts the job"});
+  }
 
   void use(Version which) {
     const ApplicationSpec& spec = version(which);
@@ -293,6 +314,7 @@ class FlinkControl final : public Output, public StateTransfer, private BuiltInS
   size_t resumed_ = 0;
   size_t transfer_ = 0;       // the number of the rescale that is a deploy, while it is under way
   uint32_t incarnation_ = 0;  // of the JobManager
+  Time deployed_at_ = Time::never();
   uint32_t early_restarts_ = 0;
   bool compared_ = false;
 };
