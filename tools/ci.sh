@@ -45,12 +45,20 @@ sampled_recipes() {
   ./dev real --recipes "${options[@]}"
 }
 
+# One mistake with its fix.
+sampled_deploys() {
+  local name
+  name=$(sample 1 renamed-group state-format missing-uid)
+  ./dev real --deploys "$name" "$name-fixed"
+}
+
 sampled_servers() { ./dev real --servers "$(sample 1 dotnet etcd mysql pulsar)"; }
 
 # The stages of `ci --full`, each after the name that runs it alone.
 full_stages=("format: ./dev format --check" "test: ./dev test --full" "catalogue: whole_catalogue" "page: ./dev page"
   "real: ./dev real" "flink: ./dev real --flink-kinds" "flink-folders: ./dev real --flink-folders"
   "power: ./dev real --power" "applications: ./dev real --applications" "recipes: sampled_recipes"
+  "deploys: sampled_deploys" "bad-records: ./dev real --bad-records"
   "rewinds: sampled_rewinds" "virtual-servers: sampled_servers" "servers: ./dev servers" "teeth: ./dev teeth --sample"
   "asan-readers: sanitized_readers" "asan-search: sanitized_search" "digests: same_digest --full" "fuzz: ./dev fuzz 10"
   "lint: ./dev lint --all" "examples: ./dev examples --full" "arm: ./dev arm" "package: ./dev package --try"

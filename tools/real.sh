@@ -51,6 +51,9 @@ real_short() {
     KafkaTest.test_a_kill_within_a_transaction_loses_and_duplicates_nothing || return 1
   step "the tutorial's command, and the replay of its failure" python3 -B tests/real/kafka_test.py "$program" \
     KafkaTest.test_the_command_of_the_tutorial_finds_a_failure_that_replays || return 1
+  step "a deploy that renames the consumer group" python3 -B tests/real/deploy_test.py "$program" || return 1
+  step "a bad record that takes its batch with it" python3 -B tests/real/bad_records_test.py "$program" \
+    BadRecords.test_one_bad_record_takes_its_batch_with_it || return 1
   step "a Flink jar, under a kill" python3 -B tests/real/flink_kinds_test.py "$program" \
     FlinkKinds.test_a_jar_that_forgets_its_counts_fails_under_a_kill
 }
@@ -60,6 +63,18 @@ real_recipes() {
   with_recipe_examples || return
   step "the recipes and their examples" env PYTHONPATH="$recipe_libraries" python3 -B tests/real/recipes_test.py \
     build/release/wavetank "$@"
+}
+
+# The arguments select cases.
+real_deploys() {
+  need postgresql && with_python_clients && with_duckdb && with_flink_jobs || return
+  python3 -B tests/real/deploy_examples.py build/release/wavetank build/deploys "$@"
+}
+
+real_bad_records() {
+  need "${packages[@]}" && with_kafka && with_python_clients || return
+  compile release "wavetank" wavetank || return 1
+  python3 -B tests/real/bad_records_test.py build/release/wavetank "$@"
 }
 
 real_power() {
@@ -74,6 +89,8 @@ real() {
   case ${1-} in
     '' | --sweeps | --search) ;;
     --short) real_short; return ;;
+    --deploys) real_deploys "${@:2}"; return ;;
+    --bad-records) real_bad_records "${@:2}"; return ;;
     --power) real_power; return ;;
     --recipes) real_recipes "${@:2}"; return ;;
     --servers) real_servers "${@:2}"; return ;;
