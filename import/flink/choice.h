@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "import/choices.h"
 #include "import/flink/flink_job.h"
 #include "wavetank/option.h"
 

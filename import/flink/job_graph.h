@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "engine/job/graph.h"
+#include "import/choices.h"
 #include "import/flink/source_rates.h"
 
 namespace wavetank::imports {

@@ -33,7 +33,7 @@ TEST(OffsetSet, gaps_are_found_across_pages_in_any_order) {
   EXPECT_EQ(summary.longest_skip, 5901);
 }
 
-TEST(records::KafkaProperties, a_java_file_is_translated_and_cannot_make_the_client_write) {
+TEST(KafkaProperties, a_java_file_is_translated_and_cannot_make_the_client_write) {
   const records::KafkaProperties properties =
       records::parse_kafka_properties(
           "# client\r\ngroup.id=shop\r\nisolation.level=read_uncommitted\r\nssl.truststore.location = /ca.pem\r\n"
@@ -45,7 +45,7 @@ TEST(records::KafkaProperties, a_java_file_is_translated_and_cannot_make_the_cli
   EXPECT_EQ(properties.scrubbed("ada used ada;b=c"), "*** used ***");
 }
 
-TEST(records::GroupOffsets, the_table_of_rpk_is_read_with_partitions_that_have_no_offset) {
+TEST(GroupOffsets, the_table_of_rpk_is_read_with_partitions_that_have_no_offset) {
   EXPECT_EQ(parse_group_offsets("GROUP shop\nSTATE Empty\n\nTOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET\n"
                                 "orders 0 12 20\norders 1 - 20\n"),
             (records::GroupOffsets{{{"orders", 0}, 12}, {{"orders", 1}, records::kNotCommitted}}));
