@@ -12,7 +12,9 @@
 namespace wavetank::supervisor {
 namespace {
 
-io::Descriptor file_in_memory() { return opened(::memfd_create("branch", MFD_CLOEXEC), "create a file in memory"); }
+io::Descriptor file_in_memory() {
+  return opened(::memfd_create("branch", MFD_CLOEXEC | MFD_ALLOW_SEALING), "create a file in memory");
+}
 
 bool is_of_a_process(const std::string& path) {
   return path.starts_with("/proc/") && std::isdigit(static_cast<unsigned char>(path[6])) != 0;
@@ -65,7 +67,10 @@ void FileImages::restore_others(FileHandles& handles) const {
   for (const auto& [id, path] : descriptor_folders_)
     handles[id] = opened(::open(path.c_str(), O_PATH | O_CLOEXEC), "open the descriptors of a process");
   for (const FileHandles* files : {&nameless_, &memory_})
-    for (const auto& [id, file] : *files) copy_contents(file, handles[id] = file_in_memory());
+    for (const auto& [id, file] : *files) {
+      copy_contents(file, handles[id] = file_in_memory());
+      ::fcntl(handles[id].number(), F_ADD_SEALS, ::fcntl(file.number(), F_GET_SEALS) & F_SEAL_SEAL);
+    }
 }
 
 }  // namespace wavetank::supervisor

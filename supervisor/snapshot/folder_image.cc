@@ -93,7 +93,9 @@ void FolderImage::scan(const std::string& folder) {
 
 void FolderImage::keep_deleted(const io::Descriptor& file) {
   const struct stat status = status_of(file);
-  files_[status.st_ino] = {status, {}, reopen(file, O_RDONLY)};
+  // Linux shows a file of O_TMPFILE as `#INODE (deleted)`. Its flags are gone once a snapshot has reopened it.
+  const bool is_temporary = link_target(link_to(file)).ends_with("/#" + std::to_string(status.st_ino) + " (deleted)");
+  files_[status.st_ino] = {status, {}, reopen(file, O_RDONLY), is_temporary};
   keep(status.st_ino);
 }
 
@@ -126,6 +128,13 @@ void FolderImage::fill(const BindSocket& bind, FileHandles& handles) const {
   for (const auto& [inode, file] : files_) {
     const std::string own = file.paths.empty() ? "" : file.paths.front();
     while (next++ < inode) use_up_inode();
+    if (file.can_be_named) {
+      io::Descriptor& copy = handles[{device_, inode}] =
+          opened(::open(kMountPoint, O_TMPFILE | O_RDWR | O_CLOEXEC, file.status.st_mode & ALLPERMS),
+                 "create a file without a name");
+      copy_file(file.deleted, copy);
+      continue;
+    }
     const bool in_place = !own.empty() && folders.contains(own.substr(0, own.rfind('/')));
     const std::string path = in_place ? kMountPoint + own : fmt::format("{}/.restored-{}", kMountPoint, inode);
     if (own != "/") create(file, path, bind);

@@ -38,6 +38,7 @@ class FolderImage {
     struct stat status {};
     std::vector<std::string> paths = {};  ///< each relative to the root, and with a leading slash
     io::Descriptor deleted{};
+    bool can_be_named = false;  ///< it was opened with O_TMPFILE
   };
   struct Bind {
     std::string source;  ///< like a path of File

@@ -54,6 +54,23 @@ ProcessImage::ProcessImage(Process& process, Descriptions& descriptions, FileIma
   for (const std::string& name : names_in(AT_FDCWD, fmt::format("/proc/{}/fd", process.pid)))
     add_descriptor(std::stoi(name), descriptions);
   std::ranges::sort(descriptors_, {}, &OpenDescriptor::number);
+  refuse_private_mappings(files);
+}
+
+/// Such a mapping stays on the old file, and would no longer show what the process writes.
+void ProcessImage::refuse_private_mappings(const FileImages& files) const {
+  std::vector<std::string> mappings = lines_of_file(fmt::format("/proc/{}/maps", process_.pid));
+  std::erase_if(mappings, [](const std::string& line) { return line.find("p ") != line.find(' ') + 4; });
+  for (const OpenDescriptor& each : descriptors_) {
+    const io::Descriptor file = process_.threads.front()->borrow(static_cast<int>(each.number));
+    const struct stat status = status_of(file);
+    if (!S_ISREG(status.st_mode) || !files.folder().holds(id_of(status)) ||
+        (::fcntl(file.number(), F_GETFL) & O_ACCMODE) == O_RDONLY)
+      continue;
+    const std::string path = link_target(link_to(file));
+    if (std::ranges::any_of(mappings, [&](const std::string& line) { return line.ends_with(" " + path); }))
+      throw Refusal(fmt::format("{} has a private mapping of {}, which it can also write", process_.program, path));
+  }
 }
 
 ProcessImage::~ProcessImage() {

@@ -52,6 +52,7 @@ class ProcessImage {
     struct flock range {};
   };
 
+  void refuse_private_mappings(const FileImages& files) const;
   void add_descriptor(int number, Descriptions& descriptions);
   void send_descriptors(const std::vector<int>& numbers) const;
   void arrange_descriptors(Injection& calls) const;

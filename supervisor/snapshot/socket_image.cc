@@ -29,12 +29,23 @@ constexpr int kKeptOptions[] = {SO_SNDBUF,    SO_RCVBUF,    SO_LINGER,    SO_RCV
                                 SO_KEEPALIVE, SO_REUSEADDR, SO_REUSEPORT, SO_PASSCRED,    SO_RCVLOWAT,
                                 SO_OOBINLINE, SO_BROADCAST, SO_TIMESTAMP, SO_TIMESTAMPNS, SO_PRIORITY};
 
+constexpr std::pair<int, int> kKeptOptionsOfUdp[] = {{IPPROTO_IP, IP_TTL},
+                                                     {IPPROTO_IP, IP_TOS},
+                                                     {IPPROTO_IP, IP_PKTINFO},
+                                                     {IPPROTO_IP, IP_RECVERR},
+                                                     {IPPROTO_IP, IP_MTU_DISCOVER},
+                                                     {IPPROTO_IP, IP_MULTICAST_TTL},
+                                                     {IPPROTO_IP, IP_MULTICAST_LOOP},
+                                                     {IPPROTO_IPV6, IPV6_V6ONLY},
+                                                     {IPPROTO_IPV6, IPV6_UNICAST_HOPS},
+                                                     {IPPROTO_IPV6, IPV6_RECVPKTINFO},
+                                                     {IPPROTO_IPV6, IPV6_RECVERR}};
+
 /// "" if the socket does not have the option.
-std::string option_bytes(const io::Descriptor& socket, int name) {
+std::string option_bytes(const io::Descriptor& socket, int name, int level = SOL_SOCKET) {
   std::array<char, sizeof(timeval)> value{};
   socklen_t size = value.size();
-  return ::getsockopt(socket.number(), SOL_SOCKET, name, value.data(), &size) == 0 ? std::string(value.data(), size)
-                                                                                   : "";
+  return ::getsockopt(socket.number(), level, name, value.data(), &size) == 0 ? std::string(value.data(), size) : "";
 }
 
 int integer_in(const std::string& bytes) {
@@ -87,7 +98,7 @@ SocketImage SocketReader::examine(const io::Descriptor& socket, const std::strin
                     .family = integer_in(option_bytes(socket, SO_DOMAIN)),
                     .type = integer_in(option_bytes(socket, SO_TYPE)),
                     .name = address_by(::getsockname, socket)};
-  for (const int name : kKeptOptions) image.options[name] = option_bytes(socket, name);
+  for (const int name : kKeptOptions) image.options[{SOL_SOCKET, name}] = option_bytes(socket, name);
   if (image.family == AF_UNIX) {
     if (status_field(process_file(::getpid(), fmt::format("fdinfo/{}", socket.number())), "scm_fds:", 10) != 0)
       throw Refusal(owner + " has yet to receive a descriptor that was sent to it");
@@ -100,6 +111,7 @@ SocketImage SocketReader::examine(const io::Descriptor& socket, const std::strin
   if (integer_in(option_bytes(socket, SO_PROTOCOL)) != IPPROTO_UDP || image.family == AF_NETLINK)
     throw Refusal(fmt::format("{} has a socket of the address family {}", owner, image.family));
   if (events_of(socket.number(), POLLIN) != 0) throw Refusal(owner + " has yet to read a UDP socket");
+  for (const auto& [level, name] : kKeptOptionsOfUdp) image.options[{level, name}] = option_bytes(socket, name, level);
   image.owns_name = !image.name.empty();
   image.peer_name = address_by(::getpeername, socket);
   return image;
@@ -185,11 +197,12 @@ std::string path_of(const SocketImage& image) {
 }
 
 void apply_options(const io::Descriptor& socket, const SocketImage& image) {
-  for (const auto& [name, bytes] : image.options) {
-    if (option_bytes(socket, name) == bytes) continue;
+  for (const auto& [key, bytes] : image.options) {
+    const auto [level, name] = key;
+    if (option_bytes(socket, name, level) == bytes) continue;
     const int half = integer_in(bytes) / 2;  // the kernel doubles the size of a buffer
-    const bool is_buffer = name == SO_SNDBUF || name == SO_RCVBUF;
-    require(::setsockopt(socket.number(), SOL_SOCKET, name, is_buffer ? static_cast<const void*>(&half) : bytes.data(),
+    const bool is_buffer = level == SOL_SOCKET && (name == SO_SNDBUF || name == SO_RCVBUF);
+    require(::setsockopt(socket.number(), level, name, is_buffer ? static_cast<const void*>(&half) : bytes.data(),
                          static_cast<socklen_t>(bytes.size())) == 0,
             "set an option of a socket");
   }

@@ -39,10 +39,10 @@ struct SocketImage {
   std::string peer_name = {};  ///< of a connected UDP socket
   ino_t peer = 0;              ///< 0: it has been closed
   int backlog = 0;
-  int shutdown = 0;        ///< 1 for reading, 2 for writing, or both
-  bool was_reset = false;  ///< the peer was closed with unread data
-  std::map<int, std::string> options = {};
-  std::vector<std::string> queued = {};  ///< in the pieces in which the kernel holds the data
+  int shutdown = 0;                                         ///< 1 for reading, 2 for writing, or both
+  bool was_reset = false;                                   ///< the peer was closed with unread data
+  std::map<std::pair<int, int>, std::string> options = {};  ///< by level and name
+  std::vector<std::string> queued = {};                     ///< in the pieces in which the kernel holds the data
 };
 
 /// Reads the sockets of one snapshot.

@@ -8,6 +8,7 @@
 #include <sched.h>
 #include <sys/prctl.h>
 #include <sys/ptrace.h>
+#include <sys/resource.h>
 #include <sys/syscall.h>
 #include <sys/uio.h>
 #include <unistd.h>
@@ -20,6 +21,8 @@
 namespace wavetank::supervisor {
 namespace {
 
+int niceness_of(pid_t tid) { return ::getpriority(PRIO_PROCESS, static_cast<id_t>(tid)); }
+
 /// What a new thread inherits from the leader, and could have changed for itself alone.
 bool differs_from_leader(const Thread& thread) {
   const pid_t leader = thread.process->pid;
@@ -30,7 +33,7 @@ bool differs_from_leader(const Thread& thread) {
   const std::string leaders = process_file(leader, "status");
   for (const char* label : {"CapEff:", "CapPrm:", "Seccomp_filters:"})
     if (status_field(own, label, 16) != status_field(leaders, label, 16)) return true;
-  return false;
+  return niceness_of(thread.tid) < niceness_of(leader);  // only root can raise a priority again
 }
 
 }  // namespace
@@ -66,6 +69,7 @@ void ThreadImage::capture() {
   if (!thread_->in_call) registers_.orig_rax = -1;
   thread_->interrupted = false;
   pending_ = pending_signals_of(tid, 0);
+  niceness_ = niceness_of(tid);
 
   Injection calls;
   const uint64_t stack = calls.stage(signal_stack_);
@@ -94,6 +98,7 @@ void ThreadImage::restore(int space) const {
     calls.add(SYS_rt_tgsigqueueinfo, {static_cast<uint64_t>(thread_->process->pid), tid,
                                       static_cast<uint64_t>(signal.si_signo), calls.stage(signal)});
   calls.run(thread_->tid);
+  ::setpriority(PRIO_PROCESS, static_cast<id_t>(tid), niceness_);
   const iovec vectors{const_cast<char*>(vector_registers_.data()), vector_registers_.size()};
   require(::ptrace(PTRACE_SETREGS, thread_->tid, 0, &registers_) == 0 &&
               ::ptrace(PTRACE_SETREGSET, thread_->tid, NT_X86_XSTATE, &vectors) == 0 &&

@@ -34,6 +34,7 @@ class ThreadImage {
   user_regs_struct registers_{};
   std::string vector_registers_;
   uint64_t blocked_ = 0;
+  int niceness_ = 0;
   std::vector<siginfo_t> pending_;
   stack_t signal_stack_{};
   std::array<uint64_t, 2> robust_list_{};
