@@ -1,6 +1,7 @@
 // Only as much of SQL as it takes to find statements, their first words and their quoted options.
 #include "io/config/sql_script.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "env/text.h"
@@ -17,7 +18,11 @@ std::vector<std::pair<std::string, int>> sql_statements(const TextFile& file) {
     line += text[i] == '\n' ? 1 : 0;
     if (closing.empty()) {
       const bool comment = rest.starts_with("/*") && !rest.starts_with("/*+");
-      closing = rest.starts_with("--") ? "\n" : comment ? "*/" : text[i] == '\'' ? "'" : text[i] == '`' ? "`" : "";
+      // SET takes a URL without quotes.
+      const bool line_comment =
+          rest.starts_with("--") || (rest.starts_with("//") && !statement.ends_with(':') && !statement.ends_with('/'));
+      if (rest.starts_with("/*")) statement += ' ';
+      closing = line_comment ? "\n" : comment ? "*/" : text[i] == '\'' ? "'" : text[i] == '`' ? "`" : "";
     } else if (rest.starts_with(closing)) {
       i += closing.size() - 1;
       if (std::exchange(closing, "") == "*/") continue;
@@ -41,7 +46,36 @@ std::string table_after(const std::string& statement, std::string_view first, st
   return {};
 }
 
+std::string sql_outline(const std::string& statement) {
+  std::string outline = lower_case(statement);
+  char quote = 0;
+  int depth = 0;
+  for (char& c : outline) {
+    const bool quoted = quote != 0 || c == '\'' || c == '`';
+    if (quoted) quote = quote == 0 ? c : quote == c ? '\0' : quote;
+    if (!quoted && c == ')') --depth;
+    const bool hidden = quoted || depth > 0 || c == '\n' || c == '\t';
+    if (!quoted && c == '(') ++depth;
+    if (hidden) c = ' ';
+  }
+  return outline;
+}
+
+/// A view's query can have the word TABLE too, as a window function does.
+bool creates_table(const std::vector<std::string>& words) {
+  const auto kind = std::ranges::find_if(
+      words, [](const std::string& word) { return !is_among(word, "create or replace temporary"); });
+  return kind != words.begin() && kind != words.end() && *kind == "table";
+}
+
 namespace {
+
+bool submits_job(const std::string& statement) {
+  const std::vector<std::string> words = words_of(sql_outline(statement), " ()");
+  if (words.empty() || words.front() == "explain") return false;
+  return (creates_table(words) && std::ranges::count(words, "as") != 0) ||
+         !table_after(statement, "insert", "into overwrite").empty();
+}
 
 /// Each 'KEY' = 'VALUE'.
 void read_table_options(const std::string& statement, const std::string& place, Properties& options) {
@@ -95,7 +129,7 @@ Properties session_options(const TextFile& script) {
       session = {};
     else if (verb == "reset")
       session.erase(stripped(statement.substr(verb.size())));
-    else if (!table_after(statement, "insert", "into overwrite").empty())
+    else if (submits_job(text))
       jobs.push_back(session);
   }
   return jobs.empty() ? session : common_properties(jobs, "differs between the jobs of the script", true);

@@ -12,6 +12,11 @@ namespace wavetank::config {
 /// The statements of a script without comments, each with the line on which it ends. Hints stay.
 std::vector<std::pair<std::string, int>> sql_statements(const TextFile& file);
 
+/// `statement` in lower case, with blanks for whatever is quoted or within parentheses. Every position stays.
+std::string sql_outline(const std::string& statement);
+/// `words` are those of an outline.
+bool creates_table(const std::vector<std::string>& words);
+
 /// The last part of the name that follows the words `first` and `second`; "" if they do not occur.
 std::string table_after(const std::string& statement, std::string_view first, std::string_view second);
 

@@ -25,28 +25,14 @@ constexpr std::string_view kRemoteFolder = "file://${WAVETANK_SHARED}/remote/";
 /// With their quotes as in SQL, where '' is one.
 using SqlOptions = std::vector<std::pair<std::string, std::string>>;
 
-/// `statement` in lower case, with blanks for whatever is quoted or within parentheses. Every position stays.
-std::string sql_outline(const std::string& statement) {
-  std::string outline = lower_case(statement);
-  char quote = 0;
-  int depth = 0;
-  for (char& c : outline) {
-    const bool quoted = quote != 0 || c == '\'' || c == '`';
-    if (quoted) quote = quote == 0 ? c : quote == c ? '\0' : quote;
-    if (!quoted && c == ')') --depth;
-    const bool hidden = quoted || depth > 0 || c == '\n' || c == '\t';
-    if (!quoted && c == '(') ++depth;
-    if (hidden) c = ' ';
-  }
-  return outline;
-}
-
-/// The position after the parenthesis of "WITH ("; npos if there is none.
-size_t start_of_sql_options(const std::string& outline) {
-  for (size_t open = outline.find('('); open != std::string::npos; open = outline.find('(', open + 1))
-    if (const std::vector<std::string> before = words_of(outline.substr(0, open), " )");
-        !before.empty() && before.back() == "with")
+/// The position after the parenthesis of "WITH (", or of another such `word`; npos if there is none.
+size_t start_of_sql_options(const std::string& outline, std::string_view word) {
+  for (size_t open = outline.find('('); open != std::string::npos; open = outline.find('(', open + 1)) {
+    const std::string_view before(outline.data(), open == 0 ? 0 : outline.find_last_not_of(' ', open - 1) + 1);
+    if (before.size() > word.size() && before.ends_with(word) &&
+        mentions(" )", before.substr(before.size() - word.size() - 1, 1)))
       return open + 1;
+  }
   return std::string::npos;
 }
 
@@ -72,11 +58,46 @@ std::string undefined_sql_variable(const std::string& text) {
   return {};
 }
 
-/// A view's query can have the word TABLE too, as a window function does.
-bool creates_table(const std::vector<std::string>& words) {
-  const auto kind = std::ranges::find_if(
-      words, [](const std::string& word) { return !is_among(word, "create or replace temporary"); });
-  return kind != words.begin() && kind != words.end() && *kind == "table";
+/// The last part of the name that ends `text`.
+std::string table_name_at_end(const std::string& text) {
+  const std::vector<std::string> words = words_of(replaced(text, "`", ""), " \t\r\n(,.");
+  return words.empty() ? "" : words.back();
+}
+
+/// The name that follows `word` outside quotes and parentheses; "" if the word does not occur.
+std::string table_after_word(const std::string& statement, const std::string& word) {
+  const size_t at = replaced(config::sql_outline(statement), ")", " ").find(" " + word + " ");
+  if (at == std::string::npos) return {};
+  const std::vector<std::string> rest = words_of(statement.substr(at + word.size() + 2), " \t\r\n(");
+  return rest.empty() ? "" : table_name_at_end(rest.front());
+}
+
+/// The table or catalog whose options a CREATE, REPLACE or ALTER statement sets.
+std::string object_of_statement(const std::string& statement) {
+  for (const char* verb : {"create", "replace", "alter"})
+    if (lower_case(statement).starts_with(verb))
+      return config::table_after(statement, verb, "or replace temporary table catalog if not exists");
+  return {};
+}
+
+/// Those that the job writes, and those whose path they take over by LIKE or under an earlier name.
+std::set<std::string> tables_with_results(const FlinkSpec& spec) {
+  config::TextFile script = spec.files->script;
+  script.text = expand_variables(script.text, flink_script_variables(spec));
+  const std::vector<std::string> written = config::written_tables(script);
+  std::set<std::string> tables(written.begin(), written.end());
+  const auto statements = config::sql_statements(script);
+  for (auto each = statements.rbegin(); each != statements.rend(); ++each) {
+    const std::string text = stripped(each->first);
+    const std::string name = object_of_statement(text);
+    if (lower_case(text).starts_with("alter")) {
+      if (tables.contains(table_after_word(text, "to"))) tables.insert(name);
+    } else if (tables.contains(name) && !mentions(text, "'path'")) {
+      tables.insert(table_after_word(text, "like"));
+    }
+    tables.erase("");
+  }
+  return tables;
 }
 
 class SqlJobReader {
@@ -89,7 +110,7 @@ class SqlJobReader {
       const std::string text = stripped(whole);
       const std::string from_start = whole.substr(whole.find(text));
       place_ = script_.place(last_line - static_cast<int>(std::ranges::count(from_start, '\n')));
-      if (!text.empty()) add(expand_variables(text, variables));
+      if (!text.empty()) add(with_test_hints(expand_variables(text, variables)));
     }
     if (in_set_) refuse("the statement set has no END", "close it with `END;`");
     place_ = script_.name;
@@ -108,11 +129,18 @@ class SqlJobReader {
   }
 
   void add(const std::string& text) {
-    const std::string outline = sql_outline(text);
+    const std::string outline = config::sql_outline(text);
     const std::vector<std::string> words = words_of(outline, " ()");
     const auto has = [&](const char* word) { return std::ranges::count(words, word) != 0; };
     const std::string verb = words.empty() || outline.starts_with('(') ? "select" : words.front();
-    if (in_set_) {
+    if (is_among(verb, "create alter set") && has("insert")) {
+      ++jobs_;
+      refuse("a semicolon is missing before INSERT", "end each statement with `;`");
+    } else if (is_among(verb, "compile execute") && has("plan")) {
+      ++jobs_;
+      refuse("a compiled plan has its own table options, so it could write into production's folders",
+             "test the INSERT from which the plan is compiled");
+    } else if (in_set_) {
       in_set_ = verb != "end";
       job_.statements.back().text.append(in_set_ ? text + ";\n" : "END");
     } else if (words.size() > 2 && words[1] == "statement" && words[2] == "set") {
@@ -125,10 +153,11 @@ class SqlJobReader {
       add_setting(text);
     } else if (verb == "add" && has("jar")) {
       add_jar(text);
-    } else if (const bool copies = creates_table(words) && has("as"); copies || verb == "insert" || has("execute")) {
+    } else if (const bool copies = config::creates_table(words) && has("as");
+               copies || verb == "insert" || has("execute")) {
       add_job(copies ? with_test_options(text, true) : text);
     } else {
-      job_.statements.push_back({place_, verb == "create" ? with_test_options(text, false) : text});
+      job_.statements.push_back({place_, is_among(verb, "create alter") ? with_test_options(text, false) : text});
     }
   }
 
@@ -161,16 +190,39 @@ class SqlJobReader {
   }
 
   std::string with_test_options(const std::string& text, bool copies) {
-    const std::string outline = sql_outline(text);
-    const size_t start = start_of_sql_options(outline);
+    const std::string outline = config::sql_outline(text);
+    const bool alters = outline.starts_with("alter");
+    const size_t start = start_of_sql_options(outline, alters ? "set" : "with");
     const size_t end = outline.find(')', std::min(start, outline.size()));
-    const std::string name = config::table_after(text, "create", "or replace temporary table catalog if not exists");
+    const std::string name = object_of_statement(text);
     if (end == std::string::npos || name.empty()) return text;
-    created_.insert(name);
-    SqlOptions options = sql_options_in(text.substr(start, end - start));
-    override_options(name, options);
+    if (!alters) created_.insert(name);
+    if (copies) written_.insert(name);
+    return text.substr(0, start) + test_options(name, text.substr(start, end - start), !alters) + text.substr(end);
+  }
+
+  /// A hint overrides the options of the table that it follows.
+  std::string with_test_hints(std::string text) {
+    for (size_t hint = text.find("/*+"); hint != std::string::npos; hint = text.find("/*+", hint + 1)) {
+      const std::string outline = config::sql_outline(" " + text.substr(hint + 3));
+      const size_t start = start_of_sql_options(replaced(outline, ",", " "), "options");
+      const size_t end = outline.find(')', std::min(start, outline.size()));
+      if (end == std::string::npos || start > outline.find("*/")) continue;
+      const size_t first = hint + 2 + start;
+      text.replace(first, end - start,
+                   test_options(table_name_at_end(text.substr(0, hint)), text.substr(first, end - start), false));
+    }
+    return text;
+  }
+
+  /// The pairs of `clause` as the test runs them. Only a clause that `creates` its table gains options.
+  std::string test_options(const std::string& name, const std::string& clause, bool creates) {
+    SqlOptions options = sql_options_in(clause);
+    override_options(name, creates, options);
     turn_off_security(name, options);
-    redirect_storage(name, copies || std::ranges::count(written_, name) != 0, options);
+    redirect_storage(name, written_.contains(name), options);
+    // Neither a hint nor ALTER may be empty.
+    if (options.empty() && !creates) options.emplace_back("properties.security.protocol", "PLAINTEXT");
     std::vector<std::string> pairs;
     for (const auto& [key, value] : options) {
       if (const std::string variable = undefined_sql_variable(value); !variable.empty())
@@ -179,19 +231,19 @@ class SqlJobReader {
       pairs.push_back(fmt::format("'{}' = '{}'", key, value));
       job_.options.push_back(fmt::format("{}={}", key, value));
     }
-    return fmt::format("{}{}{}", text.substr(0, start), fmt::join(pairs, ", "), text.substr(end));
+    return fmt::to_string(fmt::join(pairs, ", "));
   }
 
   void note_replaced(const std::string& name, const std::string& key, const std::string& now) {
     job_.replaced.push_back(fmt::format("{} of {} ({})", escape::excerpt(key, 80), escape::excerpt(name, 80), now));
   }
 
-  void override_options(const std::string& name, SqlOptions& options) {
+  void override_options(const std::string& name, bool creates, SqlOptions& options) {
     for (const std::string& item : spec_.table_properties) {
       if (!item.starts_with(name + ":")) continue;
       const std::string key = replaced(item.substr(name.size() + 1, item.find('=') - name.size() - 1), "'", "''");
       const std::string value = replaced(item.substr(item.find('=') + 1), "'", "''");
-      std::erase_if(options, [&](const auto& option) { return option.first == key; });
+      if (std::erase_if(options, [&](const auto& option) { return option.first == key; }) == 0 && !creates) continue;
       if (!value.empty()) options.emplace_back(key, value);
       note_replaced(name, key, value.empty() ? "removed by table_properties" : "set by table_properties");
     }
@@ -208,15 +260,16 @@ class SqlJobReader {
     });
   }
 
-  /// Storage with an endpoint of its own can be a service of the test, and stays as it is.
+  /// An object store with an endpoint of its own can be a service of the test, and stays as it is.
   void redirect_storage(const std::string& name, bool is_written, SqlOptions& options) {
-    if (std::ranges::any_of(options, [](const auto& option) { return option.first.ends_with("endpoint"); })) return;
+    const bool has_endpoint =
+        std::ranges::any_of(options, [](const auto& option) { return option.first.ends_with("endpoint"); });
     for (auto& [key, value] : options) {
       const size_t scheme = value.find("://");
       const bool holds_results = key == "warehouse" || (is_written && is_among(key, "path table-path"));
       std::string path;
       if (scheme != std::string::npos && is_among(value.substr(0, scheme), kObjectStoreSchemes))
-        path = value.substr(scheme + 3);
+        path = has_endpoint ? "" : value.substr(scheme + 3);
       else if (holds_results && !mentions(value, "${WAVETANK_SHARED}"))
         path = shared_sink_path(key, value);
       if (path.empty()) continue;
@@ -231,6 +284,10 @@ class SqlJobReader {
   std::string shared_sink_path(const std::string& key, const std::string& value) {
     std::string path = flink_local_path(spec_, value);
     // A REST catalog has a name there.
+    if (!path.starts_with('/') && key != "warehouse" && !path.empty() && !path.starts_with('$'))
+      refuse(
+          fmt::format("{}: the job would write into the folder {} beside the script", key, escape::excerpt(path, 200)),
+          "give production's absolute path or URI, as with --flink-table-property TABLE:path=s3://BUCKET/FOLDER");
     if (!path.starts_with('/')) return {};
     if (flink_folder_kind(spec_, value) == config::FolderKind::kShared) return path;
     refuse(fmt::format("{}: the files do not show that all machines share the folder {}", escape::excerpt(key),
@@ -243,7 +300,7 @@ class SqlJobReader {
 
   const FlinkSpec& spec_;
   const config::TextFile& script_ = spec_.files->script;
-  const std::vector<std::string> written_ = config::written_tables(script_);
+  std::set<std::string> written_ = tables_with_results(spec_);
   SqlJob job_;
   std::set<std::string> created_;
   std::string place_;  // of the current statement

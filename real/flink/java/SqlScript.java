@@ -45,6 +45,12 @@ public final class SqlScript {
           tables.executeSql(items[i + 1]);
         }
       } catch (RuntimeException error) {
+        // The long list of supported options would push the wrong one out of the report.
+        for (Throwable cause = error; cause != null; cause = cause.getCause()) {
+          String[] parts = String.valueOf(cause.getMessage()).split("Supported options:");
+          if (parts.length > 1)
+            throw new IllegalStateException(items[i] + ": " + parts[0].replaceAll("\\s+", " ").trim());
+        }
         throw new IllegalStateException(items[i] + ": the statement failed", error);
       }
     }
