@@ -6,6 +6,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <filesystem>
 
 #include "env/escape.h"
 #include "env/text.h"
@@ -55,6 +56,19 @@ struct FlinkWorkload {
   Findings findings = {};
 };
 
+/// The image's entry point adds FLINK_PROPERTIES to the file that is mounted over Flink's own, so that comes first.
+Result<void> add_mounted_configuration(const TextFile& compose, Pods& pods) {
+  for (const std::string& path : mounted_flink_configurations(compose)) {
+    const Result<TextFile> file = read_text_file(path);
+    if (!file)
+      return compose.error(
+          0, fmt::format("cannot read {}, which is mounted over Flink's configuration; give that file instead",
+                         escape::excerpt(path, 200)));
+    pods.embedded.insert(pods.embedded.begin(), *file);
+  }
+  return {};
+}
+
 Result<FlinkWorkload> workload_of_manifest(const TextFile& file, const std::vector<Resource>& resources,
                                            const Selection& selection) {
   for (const Resource& resource : resources)
@@ -62,6 +76,14 @@ Result<FlinkWorkload> workload_of_manifest(const TextFile& file, const std::vect
       if (const Result<void> known = check_api_version(resource); !known) return tl::unexpected(known.error());
   Result<Pods> pods = read_pods(resources, {}, selection, kFlinkWorkers);
   if (!pods) return tl::unexpected(pods.error());
+  if (const auto job = std::ranges::find(resources, "FlinkSessionJob", &Resource::kind);
+      job != resources.end() && pods->kind.empty())
+    return file.error(job->root.line,
+                      fmt::format("this FlinkSessionJob runs in the cluster '{}', which has most of its settings; add "
+                                  "that FlinkDeployment to this file",
+                                  escape::excerpt(job->at("spec.deploymentName").text)));
+  if (pods->kind == "Compose")
+    if (const Result<void> read = add_mounted_configuration(file, *pods); !read) return tl::unexpected(read.error());
   if (pods->kind == "SparkApplication" || (pods->kind.empty() && pods->embedded.empty()))
     return file.error(0,
                       "expected a FlinkDeployment, a Deployment, a StatefulSet, a ConfigMap with a file, or Compose "
@@ -348,6 +370,21 @@ class FlinkApplicationReader {
 };
 
 }  // namespace
+
+std::set<std::string> mounted_flink_configurations(const TextFile& compose) {
+  std::set<std::string> paths;
+  for (const Resource& resource : resources_in({compose}).value_or(std::vector<Resource>()))
+    for (const Node::Entry& service : resource.at("services").entries)
+      for (const auto& [target, mount] : compose_mounts(service.value)) {
+        const std::string inside = std::filesystem::path(target).lexically_relative("/opt/flink/conf");
+        if (mount.source.empty() || !is_among(inside, ". config.yaml flink-conf.yaml")) continue;
+        std::filesystem::path path = std::filesystem::path(compose.name).parent_path() / mount.source;
+        if (std::error_code ignored; inside == ".")
+          path /= std::filesystem::exists(path / "flink-conf.yaml", ignored) ? "flink-conf.yaml" : "config.yaml";
+        paths.insert(path.lexically_normal());
+      }
+  return paths;
+}
 
 bool describes_image(const std::string& variable) {
   return is_among(variable, "CLASSPATH FLINK_CONF_DIR FLINK_HOME HOME PATH PYTHONHOME PYTHONPATH TMPDIR") ||

@@ -2,11 +2,13 @@
 #pragma once
 
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
 #include "io/config/mounts.h"
 #include "io/config/properties.h"
+#include "io/config/syntax.h"
 
 namespace wavetank::config {
 
@@ -25,6 +27,9 @@ struct FlinkApplication {
   Platform platform = Platform::kUnknown;
   std::vector<std::string> ignored;  ///< each other field and resource of the file, without its value
 };
+
+/// The paths of the files that the services of a Compose file mount over Flink's own configuration.
+std::set<std::string> mounted_flink_configurations(const TextFile& compose);
 
 /// Whether a variable describes the image, and would break the test's own Java, Flink or Python.
 bool describes_image(const std::string& variable);

@@ -27,6 +27,12 @@ std::set<std::string> workload_names(const std::vector<Pods>& candidates) {
   return names;
 }
 
+std::string namespace_in(const std::vector<Resource>& all, const Pods& pods) {
+  for (const Resource& resource : all)
+    if (resource.place() == pods.place && resource.name() == pods.name) return resource.at("metadata.namespace").text;
+  return {};
+}
+
 bool runs_job_manager(const Pods& pods) { return pods.runs("jobmanager") || pods.runs("standalone-job"); }
 
 /// Checks the workloads that the import reads. The others may have any version.
@@ -104,6 +110,8 @@ Result<Pods> read_pods(const std::vector<Resource>& all, const Properties& varia
   }
   std::vector<Pods> left = offered;
   prefer(left, [&](const Pods& each) { return selection.names(each.name); });
+  const auto namespace_of = [&](const Pods& pods) { return namespace_in(all, pods); };
+  prefer(left, [&](const Pods& each) { return selection.job.starts_with(namespace_of(each) + "/"); });
   prefer(left, [&](const Pods& each) { return selection.job.ends_with("/" + each.container); });
   prefer(left, [&](const Pods& each) { return each.kind == signs.kind; });
   prefer(left, [&](const Pods& each) { return each.runs(signs.program); });
@@ -116,6 +124,12 @@ Result<Pods> read_pods(const std::vector<Resource>& all, const Properties& varia
   if (containers.size() > 1)
     return all.front().file.error(
         0, fmt::format("there are several containers; select one with --job: {}", fmt::join(containers, ", ")));
+  std::set<std::string> qualified;
+  for (const Pods& each : left)
+    if (!namespace_of(each).empty()) qualified.insert(escape::excerpt(namespace_of(each) + "/" + each.name, 120));
+  if (qualified.size() > 1)
+    return all.front().file.error(
+        0, fmt::format("several namespaces have this workload; select one with --job: {}", fmt::join(qualified, ", ")));
   if (left.size() > 1)
     return make_error(ErrorCode::kInvalid,
                       fmt::format("{}: this workload is also at {}; give one of them, or merge them first, as with "

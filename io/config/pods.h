@@ -42,7 +42,7 @@ struct Pods {
 
 /// What the user has selected among the things that the files offer.
 struct Selection {
-  std::string job = {};      ///< the names of a workload, container, query, binding or group, joined by slashes
+  std::string job = {};  ///< the names of a namespace, workload, container, query, binding or group, joined by slashes
   std::string profile = {};  ///< of Spring or Quarkus, or a Python module or class
 
   bool names(const std::string& name) const;

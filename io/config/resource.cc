@@ -6,6 +6,19 @@
 #include "env/text.h"
 
 namespace wavetank::config {
+namespace {
+
+/// The operator creates both of its FlinkDeployments from the template.
+void unwrap_blue_green(Node& root) {
+  if (field_at(root, "kind").text != "FlinkBlueGreenDeployment") return;
+  const Node spec = field_at(root, "spec.template.spec");
+  for (Node::Entry& entry : root.entries) {
+    if (entry.key == "kind") entry.value.text = "FlinkDeployment";
+    if (entry.key == "spec") entry.value = spec;
+  }
+}
+
+}  // namespace
 
 const Node& field_at(const Node& root, std::string_view path) {
   static const Node kMissing;
@@ -44,6 +57,7 @@ Result<std::vector<Resource>> resources_in(const std::vector<TextFile>& manifest
       for (const Node& item : field_at(*root, "items").items) all.push_back({document, item});
       all.push_back({document, std::move(*root)});
     }
+  for (Resource& resource : all) unwrap_blue_green(resource.root);
   return all;
 }
 

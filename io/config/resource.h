@@ -27,7 +27,8 @@ struct Resource {
 bool is_manifest(const TextFile& file);
 /// Fails if the file looks like the values of a Helm chart. For a file that sets nothing else that is known.
 Result<void> refuse_helm_values(const TextFile& file);
-/// The documents of `manifests`, and the items of those that are lists.
+/// The documents of `manifests`, and the items of those that are lists. A FlinkBlueGreenDeployment becomes the
+/// FlinkDeployment of its template.
 Result<std::vector<Resource>> resources_in(const std::vector<TextFile>& manifests);
 
 }  // namespace wavetank::config

@@ -11,6 +11,7 @@
 #include <sstream>
 
 #include "env/text.h"
+#include "io/config/flink_application.h"
 #include "scenarios/text/command_secrets.h"
 #include "scenarios/text/secret_values.h"
 
@@ -119,6 +120,9 @@ void add_secrets_of_file(const std::string& key, const std::filesystem::path& fi
     add_secrets_of_sql(text, found);
   else if (file.extension() != ".py")
     std::ranges::move(secrets::secrets_of_configuration(file, text), std::back_inserter(found));
+  if (key.ends_with(".config"))
+    for (const std::string& mounted : config::mounted_flink_configurations({file, text}))
+      add_secrets_of_file("", mounted, found);
 }
 
 }  // namespace

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <functional>
 #include <set>
 
 #include "env/escape.h"
@@ -111,8 +112,11 @@ class FlinkConfigurationReader {
     std::erase_if(jobs, [](const config::Resource& each) {
       return !is_one_of(each.kind(), {"FlinkDeployment", "FlinkSessionJob"}) || each.at("spec").find("job") == nullptr;
     });
-    if (std::ranges::count(jobs, spec_.deployment, &config::Resource::name) != 0)
-      std::erase_if(jobs, [&](const config::Resource& each) { return each.name() != spec_.deployment; });
+    const auto is_selected = [&](const config::Resource& each) {
+      return spec_.deployment == each.name() ||
+             spec_.deployment == each.at("metadata.namespace").text + "/" + each.name();
+    };
+    if (std::ranges::any_of(jobs, is_selected)) std::erase_if(jobs, std::not_fn(is_selected));
     for (const config::Resource& job : jobs) {
       const std::string& mode = job.at("spec.job.upgradeMode").text;
       upgrade_modes_.insert(mode.empty() ? "stateless" : mode);

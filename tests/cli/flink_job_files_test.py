@@ -228,6 +228,64 @@ metadata: {name: flink}
                 (plain, ("--flink-table-property", "c:a=b"), "no table or catalog 'c'")):
             self.assertIn(expected, self.check_sql(script, *options))
 
+    def test_a_sink_cannot_reach_a_real_folder_by_like_alter_or_a_hint(self):
+        source, moved = SCRIPT.splitlines()[0], "now below WAVETANK_SHARED/remote"
+        files = "CREATE TABLE files (id INT) WITH ('connector' = 'filesystem', 'path' = '%s');"
+        safe = files % "${WAVETANK_SHARED}/out"
+        insert = "INSERT INTO %s SELECT * FROM a;"
+        for script in (files + "CREATE TABLE b WITH ('x' = 'y') LIKE files; CREATE TABLE c LIKE b;" + insert % "c",
+                       files + "ALTER TABLE files RENAME TO b;" + insert % "b",
+                       safe + "ALTER TABLE files SET ('path' = '%s');" + insert % "files",
+                       safe + insert % "files/*+ OPTIONS('path' = '%s') */",
+                       safe + "BEGIN STATEMENT SET;" + insert % "files /*+ OPTIONS('path'='%s') */" + "END;",
+                       "REPLACE TABLE files WITH ('path' = '%s') AS SELECT * FROM a;"):
+            with self.subTest(script):
+                self.assertIn("path: the files do not show", self.check_sql(source + script % "/srv/out"))
+                self.assertIn("beside the script", self.check_sql(source + script % "out"))
+                self.assertIn(moved, self.check_sql(source + script % "/srv/out", "--flink-shared-folder", "/srv"))
+        self.assertIn("a compiled plan", self.check_sql("EXECUTE PLAN '/srv/plan.json';"))
+
+    def test_a_hint_has_its_brokers_and_its_security_replaced(self):
+        hint = "/*+ OPTIONS('properties.bootstrap.servers' = 'three:7002', 'properties.sasl.mechanism' = 'PLAIN') */"
+        text = self.check_sql((SCRIPT % "'connector' = 'print'").replace("FROM a", "FROM a " + hint))
+        self.assertIn("three:7002", text)
+        self.assertIn("properties.sasl.mechanism of a (removed)", text)
+
+    def test_the_settings_are_those_with_which_the_job_is_submitted(self):
+        plain, setting = SCRIPT % "'connector' = 'print'", "SET 'execution.checkpointing.interval' = '%s';\n"
+        tables = plain[:plain.index("INSERT")]
+        for script in ("// the shop's job\n" + setting % "7s" + plain.replace("INSERT ", "INSERT/* all */"),
+                       tables + "EXPLAIN INSERT INTO b SELECT * FROM a;" + setting % "7s" + plain[len(tables):],
+                       setting % "7s" + tables + "CREATE TABLE c WITH ('x' = 'y') AS SELECT 1;" + setting % "1h"):
+            self.assertIn("checkpoints: every 7s", self.check_sql(script))
+        self.assertIn("job.sql:2:1: a semicolon is missing", self.check_sql(plain.replace(");\nINSERT", ")\nINSERT")))
+
+    def test_a_deployment_can_be_blue_green_or_one_of_several_namespaces(self):
+        def deployment(namespace, parallelism):
+            return (f"---\nkind: FlinkDeployment\nmetadata: {{name: shop, namespace: {namespace}}}\n"
+                    f"spec: {{flinkVersion: v2_1, job: {{parallelism: {parallelism}}}}}\n")
+
+        both = deployment("north", 2) + deployment("south", 3)
+        self.assertIn("flink.deployment: north/shop, south/shop", self.check(both))
+        self.assertRegex(self.check(both, "--flink-deployment", "south/shop"), "parallelism:? (of )?3")
+        self.assertRegex(self.check("kind: FlinkBlueGreenDeployment\nmetadata: {name: shop}\n"
+                                    "spec: {template: {spec: {job: {parallelism: 5}}}}\n"),
+                         "parallelism: 4 in place of 5")
+        self.assertIn("runs in the cluster 'main'", self.check("kind: FlinkSessionJob\nmetadata: {name: shop}\n"
+                                                               "spec: {deploymentName: main}\n"))
+
+    def test_a_configuration_that_compose_mounts_is_read(self):
+        compose = "services:\n  a: {image: 'flink:1.20', command: taskmanager, volumes: ['./conf:/opt/flink/conf']}\n"
+        self.assertIn("cannot read conf/config.yaml", self.check(compose))
+        self.write("conf/config.yaml", "execution.checkpointing.interval: 7s\n")
+        self.assertIn("checkpoints: every 7s", self.check(compose))
+
+    def test_the_check_of_a_scenario_needs_its_flink(self):
+        self.write("orders.jsonl", '{"id": 1}\n')
+        self.write("shop.yaml", "version: 1\nname: shop\nsystem: application\nflink: {jar: job.jar, version: '1.19'}\n"
+                                "inputs: {orders: {file: orders.jsonl}}\n")
+        self.assertIn("--install-flink 1.19", self.wavetank("test", "--check", "shop.yaml"))
+
     def test_a_python_job_gets_the_flink_of_its_package(self):
         self.write("job.py", 'servers = os.getenv("BOOTSTRAP",\n  "queue:7000")\nat = "12:30"\n')
         self.jar("pyflink/opt/flink-python-1.18.0.jar")
