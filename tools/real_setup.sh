@@ -47,9 +47,9 @@ recipe_libraries=$PWD/build/real/recipe-libraries
 
 with_recipe_examples() {
   local name
-  need "${packages[@]}" postgresql mariadb-server-core mariadb-client-core redis-server nats-server curl && with_kafka || return
+  need "${packages[@]}" postgresql mariadb-server-core mariadb-client-core redis-server curl && with_kafka || return
   compile release "wavetank" wavetank || return 1
-  for name in rabbitmq zookeeper pulsar; do
+  for name in nats rabbitmq zookeeper pulsar; do
     step "installing $name" build/release/wavetank test --install-recipe "$name" || return 1
   done
   for name in celery rabbitmq pulsar zookeeper; do

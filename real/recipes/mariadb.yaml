@@ -6,7 +6,9 @@ ready: ready for connections
 properties:
   - port=${WAVETANK_PORT}
   - bind_address=127.0.0.1
-  - socket=socket
+  # A client could not reach a Unix socket in the data folder, so there is none.
+  - socket=
+  - character_set_server=utf8mb4
   - skip_grant_tables=1
   - skip_name_resolve=1
   - innodb_log_file_size=8M
@@ -27,7 +29,7 @@ start: |
 # The query is a table or a SELECT statement.
 read: |
   case $1 in *[[:space:]]*) ;; *) set -- "SELECT * FROM $1" ;; esac
-  exec mariadb --no-defaults --protocol tcp -h "$WAVETANK_HOST" -P "$WAVETANK_PORT" test -e "$1"
+  exec mariadb --no-defaults --default-character-set=utf8mb4 --protocol tcp -h "$WAVETANK_HOST" -P "$WAVETANK_PORT" test -e "$1"
 format: tsv
 timeouts:
   wait_timeout: {default: 8h}

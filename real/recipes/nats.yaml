@@ -1,8 +1,10 @@
 summary: NATS with JetStream, which by default acknowledges a message before it syncs it.
 programs: [nats-server]
 debian: [nats-server]
+# Debian 12 has 2.9, and `jetstream.sync_interval` needs 2.10.
+go: [github.com/nats-io/nats-server/v2@v2.12.15]
 port: 4222
-ready: Server is ready
+ready: JetStream is ready
 cluster: true
 # A key that begins with `jetstream.` or `cluster.` goes into that block of the configuration.
 properties:
@@ -13,15 +15,51 @@ properties:
   - cluster.port=6222
 start: |
   properties=$(printf '%s\n' "$@")
-  block() { echo "$properties" | sed -n "s/^$1[.]//p"; }
+  block() { printf '%s\n' "$properties" | sed -n "s/^$1[.]//p"; }
   {
-    echo "$properties" | grep -Ev '^(jetstream|cluster)[.]'
+    printf '%s\n' "$properties" | grep -Ev '^(jetstream|cluster)[.]'
+    printf 'ports_file_dir="%s"\n' "$TMPDIR"
     printf 'jetstream {\n%s\n}\n' "$(block jetstream)"
     if [ "$WAVETANK_MEMBERS" != "$WAVETANK_NODE" ]; then
       routes=$(echo "$WAVETANK_MEMBERS" | sed -E "s|[^,]+|\"nats://&:$(block cluster | sed -n 's/^port=//p')\"|g")
       printf 'cluster {\n%s\nroutes=[%s]\n}\n' "$(block cluster)" "$routes"
     fi
   } >"$TMPDIR/nats.conf"
+  rm -f "$TMPDIR"/*.ports
+  {
+    until [ -e "$TMPDIR/nats-server_$$.ports" ]; do sleep 0.1; done
+    # A cluster accepts clients before its leader of JetStream knows all members. On a first start, it is ready when it
+    # can place a replicated stream. After a restart, another member may be down, and a leader is enough.
+    [ "$WAVETANK_MEMBERS" = "$WAVETANK_NODE" ] || ! command -v python3 >/dev/null || python3 -IS - <<'END' || true
+  import json, os, socket, time
+  server = socket.create_connection(("127.0.0.1", os.environ["WAVETANK_PORT"]), timeout=0.5)
+  server.sendall(b'CONNECT {"verbose":false}\r\n')
+  def request(subject, body=""):
+      """Whether JetStream has answered with success."""
+      inbox = "_INBOX." + os.urandom(8).hex()
+      server.sendall(f"PONG\r\nSUB {inbox} {inbox}\r\nPUB $JS.API.{subject} {inbox} {len(body)}\r\n{body}\r\n".encode())
+      received = b""
+      try:
+          while not (inbox.encode() in received and received.endswith(b"}\r\n")):
+              received += server.recv(65536) or b"-ERR"
+              if b"-ERR" in received:  # such as a missing login
+                  raise SystemExit
+      except socket.timeout:
+          return False
+      return b'"error"' not in received.split(inbox.encode())[-1]
+  def await_success(*arguments):
+      while not request(*arguments):
+          time.sleep(0.5)
+  await_success("INFO")
+  if not os.path.exists(started := os.environ["WAVETANK_DATA"] + "/started"):
+      replicas = min(5, len(os.environ["WAVETANK_MEMBERS"].split(",")))
+      name = "wavetank-" + os.environ["WAVETANK_NODE"]
+      await_success(f"STREAM.CREATE.{name}", json.dumps({"name": name, "num_replicas": replicas, "storage": "memory"}))
+      request(f"STREAM.DELETE.{name}")
+      open(started, "w").close()
+  END
+    echo JetStream is ready
+  } &
   exec nats-server -c "$TMPDIR/nats.conf"
 # The query is a stream, and the body of each of its messages is a row.
 read: |

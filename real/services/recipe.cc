@@ -29,6 +29,7 @@ const OptionTable& recipe_options() {
            "Patterns of folders that are searched before your `PATH`, such as `/usr/lib/postgresql/*/bin`."),
        wavetank::option("debian", &R::debian, "The Debian packages that have the programs."),
        wavetank::option("conda_forge", &R::conda_forge, "The conda-forge packages that have the programs."),
+       wavetank::option("go", &R::go, "Programs that `go install` builds, each as PACKAGE@VERSION."),
        wavetank::option(
            "maven", &R::maven,
            "Jars, each as GROUP:ARTIFACT:VERSION. With their dependencies, they are the scripts' `CLASSPATH`."),

@@ -25,6 +25,7 @@ struct Recipe {
   std::vector<std::string> folders = {};  ///< patterns
   std::vector<std::string> debian = {};
   std::vector<std::string> conda_forge = {};
+  std::vector<std::string> go = {};                ///< PACKAGE@VERSION
   std::vector<std::string> maven = {};             ///< GROUP:ARTIFACT:VERSION
   std::vector<std::string> maven_imports = {};     ///< likewise
   std::vector<std::string> maven_exclusions = {};  ///< GROUP:ARTIFACT

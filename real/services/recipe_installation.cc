@@ -22,8 +22,8 @@ constexpr const char* kSystemFolders = "/usr/local/bin:/usr/bin:/bin:/usr/local/
 
 /// Its name changes with the packages, so that an edited recipe never runs an earlier installation.
 std::filesystem::path cached_installation(const Recipe& recipe) {
-  const uint64_t packages = hash_name(
-      fmt::format("{}{}{}{}", recipe.conda_forge, recipe.maven, recipe.maven_imports, recipe.maven_exclusions));
+  const uint64_t packages = hash_name(fmt::format("{}{}{}{}{}", recipe.conda_forge, recipe.maven, recipe.maven_imports,
+                                                  recipe.maven_exclusions, fmt::join(recipe.go, " ")));
   return std::filesystem::absolute(cache_folder()) / fmt::format("{}-{:08x}", recipe.name, packages & UINT32_MAX);
 }
 
@@ -52,6 +52,7 @@ std::string commands_for_programs(const Recipe& recipe, const std::string& use) 
   std::vector<std::string> commands;
   if (!recipe.debian.empty()) commands.push_back(debian_command(recipe));
   if (!recipe.conda_forge.empty()) commands.push_back(install_command(use) + "  # from conda-forge, with micromamba");
+  if (!recipe.go.empty()) commands.push_back(install_command(use) + "  # with Go");
   return commands.empty() ? "put it on the PATH" : fmt::to_string(fmt::join(commands, "\nor "));
 }
 
@@ -85,6 +86,18 @@ Result<std::string> install_from_conda_forge(const Recipe& recipe) {
                   escape::shell(folder), shell_words(recipe.conda_forge));
   if (std::system(command.c_str()) != 0)
     return missing_piece("micromamba could not install " + recipe.name, "its messages are above");
+  return folder;
+}
+
+Result<std::string> install_with_go(const Recipe& recipe) {
+  if (io::find_program("go").empty())
+    return missing_piece(fmt::format("installing {} needs `go` on the PATH", recipe.name),
+                         recipe.debian.empty() ? "install Go" : "without it: " + debian_command(recipe));
+  const std::string folder = cached_installation(recipe);
+  const std::string command =
+      fmt::format("GOBIN={}/bin go install -- {} >&2", escape::shell(folder), shell_words(recipe.go));
+  if (std::system(command.c_str()) != 0)
+    return missing_piece("Go could not install " + recipe.name, "its messages are above");
   return folder;
 }
 
@@ -123,11 +136,12 @@ Result<RecipeInstallation> find_installation(const Recipe& recipe, const std::st
 }
 
 Result<std::string> install_recipe(const Recipe& recipe) {
-  if (recipe.maven.empty() && recipe.conda_forge.empty())
-    return missing_piece(fmt::format("the recipe {} names no package of Maven Central or conda-forge", recipe.name),
+  if (recipe.maven.empty() && recipe.conda_forge.empty() && recipe.go.empty())
+    return missing_piece(fmt::format("the recipe {} names no package of Maven Central, conda-forge or Go", recipe.name),
                          commands_for_programs(recipe, recipe.name));
   // micromamba comes first, because it wants an empty folder.
   Result<std::string> folder = recipe.conda_forge.empty() ? std::string() : install_from_conda_forge(recipe);
+  if (folder && !recipe.go.empty()) folder = install_with_go(recipe);
   if (!folder || recipe.maven.empty()) return folder;
   return install_from_maven_central(recipe.name, maven_dependencies(recipe), cached_installation(recipe) / "jars");
 }

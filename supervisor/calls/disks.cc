@@ -291,6 +291,7 @@ std::vector<Mapping> mapped_files(pid_t pid) {
     if (Mapping each; line.find(kRunFolder) != std::string::npos && line[line.find(' ') + 4] == 's' &&
                       std::sscanf(line.c_str(), "%lx-%lx", &each.from, &each.to) == 2) {
       each.path = line.substr(line.find('/'));
+      each.writable = line[line.find(' ') + 2] == 'w';
       all.push_back(std::move(each));
     }
   return all;

@@ -9,6 +9,16 @@
 namespace wavetank::supervisor {
 namespace {
 
+/// InnoDB takes a file on the device of /dev/shm for persistent memory, and never syncs it. The nodes' disks are in
+/// that file system, so the folder itself seems to be on another device.
+constexpr dev_t kDeviceOfSharedMemory = 255;
+
+bool is_shared_memory_folder(const Kernel& kernel, const struct stat& status) {
+  struct stat folder {};
+  return S_ISDIR(status.st_mode) && kernel.space.holds(status) && ::stat("/dev/shm", &folder) == 0 &&
+         folder.st_dev == status.st_dev && folder.st_ino == status.st_ino;
+}
+
 bool was_during_run(const Kernel& kernel, const timespec& time) {
   if (std::pair(time.tv_sec, time.tv_nsec) < std::pair(kernel.real_start.tv_sec, kernel.real_start.tv_nsec))
     return false;
@@ -119,7 +129,9 @@ Next on_stat(const Call& call) {
   if (kernel.space.holds(status)) status.st_nlink -= kernel.cache.hidden_links(status.st_ino);
   if (!call.process().is_harness) {
     if (S_ISSOCK(status.st_mode) || S_ISFIFO(status.st_mode)) status.st_ino = kernel.stream_inode(status);
-    status.st_dev = kernel.devices.try_emplace(status.st_dev, kernel.devices.size() + 1).first->second;
+    status.st_dev = is_shared_memory_folder(kernel, status)
+                        ? kDeviceOfSharedMemory
+                        : kernel.devices.try_emplace(status.st_dev, kernel.devices.size() + 1).first->second;
   }
   call.thread.put(address, status);
   return Next::kResume;

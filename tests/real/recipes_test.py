@@ -28,6 +28,11 @@ def kill(node, at="3s"):
     return f"{{at: {at}, kill: {node}, restart_after: 1s}}"
 
 
+def power_failures(node):
+    """A disk may keep what was not synced, so there are several."""
+    return [f"{{at: {at}, power_off: {node}, restart_after: 200ms}}" for at in ("2500ms", "5500ms", "8500ms")]
+
+
 class RealTest(unittest.TestCase):
     def setUp(self):
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
@@ -65,29 +70,80 @@ class Recipes(RealTest):
         """Two orders come before the kill, and those during the outage are refused."""
         self.assertGreater(self.last_run(0, scenario, *faults, settings=settings)["counts"]["output_records"], 10)
 
-    def test_redis_loses_writes_in_a_kill_unless_a_property_turns_its_log_on(self):
+    def assert_control(self, scenario, service, losing, keeping, *faults):
+        """With the first setting the product must lose acknowledged data, and with the second it must not."""
+        self.assert_damage(self.last_run(1, scenario, *faults, settings=[f"services.{service}.{losing}"]), "lost")
+        self.assert_survives(scenario, *faults, settings=[f"services.{service}.{keeping}"])
+
+    def test_each_recipe_has_a_control(self):
+        for recipe in (EXAMPLES.parents[1] / "real/recipes").iterdir():
+            self.assertIn(f"test_the_control_of_{recipe.stem}", dir(self))
+
+    def test_the_control_of_redis(self):
         scenario = self.store({"use": "redis"}, ["redis-cli", "-e", "-h", "db", "-x", "SADD", "orders"])
-        self.assert_damage(self.last_run(1, scenario, kill("db")), "lost")
-        self.assert_survives(scenario, kill("db"), settings=["services.db.properties=[appendonly=yes]"])
+        self.assert_control(scenario, "db", "properties=[appendonly=no]",
+                            "properties=[appendonly=yes, appendfsync=always]", *power_failures("db"))
 
-    def test_postgresql_survives_a_kill_on_another_port(self):
+    def test_redis_is_read_in_every_database_with_binary_values_and_gets_a_backslash(self):
+        write = ["sh", "-c", "gzip -n | redis-cli -e -h db -n 3 -x RPUSH orders"]
+        scenario = self.store({"use": "redis", "properties": [r"masteruser=shop\c", "appendonly=yes"]}, write)
+        self.assert_survives(scenario, kill("workers"))
+
+    def postgresql(self, **service):
         psql = "psql -X -h db -p 5000 -U postgres -c"
-        write = f"{psql} \"INSERT INTO orders SELECT * FROM json_populate_record(null::orders, '$(cat)')\""
-        self.assert_survives(self.store({"use": "postgresql", "port": 5000}, ["sh", "-c", write],
-                                        ["sh", "-c", f"{psql} 'CREATE TABLE orders (id text, cents int)'"]), kill("db"))
+        write = f"PGCLIENTENCODING=UTF8 {psql} \"INSERT INTO orders VALUES ('$(cat)'::json->>'id', 'Łódź')\""
+        return self.store({"use": "postgresql", "port": 5000, **service}, ["sh", "-c", write],
+                          ["sh", "-c", f"{psql} 'CREATE TABLE orders (id text, city varchar(4))'"])
 
-    def test_mariadb_survives_a_kill(self):
-        client = "mariadb --no-defaults -h db test -e"
-        write = f"{client} \"INSERT INTO orders VALUES (JSON_VALUE('$(cat)', '$.id'))\""
-        self.assert_survives(self.store({"use": "mariadb"}, ["sh", "-c", write],
-                                        ["sh", "-c", f"{client} 'CREATE TABLE orders (id text)'"]), kill("db"))
+    def test_the_control_of_postgresql(self):
+        self.assert_control(self.postgresql(), "db", "properties=[synchronous_commit=off, wal_writer_delay=10s]",
+                            "properties=[synchronous_commit=on]", *power_failures("db"))
 
-    def test_a_cluster_of_nats_survives_a_kill_of_all_members(self):
+    def test_postgresql_is_ready_without_its_log_and_stores_utf8_under_any_locale(self):
+        self.assert_survives(self.postgresql(properties=["logging_collector=on"], env=["LC_ALL=POSIX"]), kill("db"))
+
+    def test_the_control_of_mariadb(self):
+        client = "mariadb --no-defaults --default-character-set=utf8mb4 -h db test -e"
+        write = f"{client} \"INSERT INTO orders VALUES (JSON_VALUE('$(cat)', '$.id'), 'Łódź')\""
+        scenario = self.store({"use": "mariadb"}, ["sh", "-c", write],
+                              ["sh", "-c", f"{client} 'CREATE TABLE orders (id text, city text)'"])
+        self.assert_control(scenario, "db",
+                            "properties=[innodb_flush_log_at_trx_commit=0, innodb_flush_log_at_timeout=10]",
+                            "properties=[innodb_flush_log_at_trx_commit=1]", *power_failures("db"))
+
+    def nats(self, count):
         (self.folder / "request.py").write_text(NATS_REQUEST)
-        stream = json.dumps({"name": "orders", "subjects": ["orders"], "num_replicas": 3})
-        create = f"until /usr/bin/python3 -IS request.py '$JS.API.STREAM.CREATE.orders' '{stream}'; do sleep 1; done"
-        publish = ["/usr/bin/python3", "-IS", "request.py", "orders"]
-        self.assert_survives(self.store({"use": "nats", "count": 3}, publish, ["sh", "-c", create]), kill("db"))
+        request = ["/usr/bin/python3", "-IS", "request.py"]
+        stream = json.dumps({"name": "orders", "subjects": ["orders"], "num_replicas": count})
+        return self.store({"use": "nats", "count": count}, [*request, "orders"],
+                          [*request, "$JS.API.STREAM.CREATE.orders", stream])
+
+    def test_the_control_of_nats(self):
+        self.assert_control(self.nats(1), "db", "properties=[jetstream.sync_interval=2m]",
+                            "properties=[jetstream.sync_interval=always]", *power_failures("db"))
+
+    def test_a_cluster_of_nats_serves_once_it_is_ready_and_survives_a_kill_of_all_members(self):
+        self.assert_survives(self.nats(3), kill("db"))
+
+    def example(self, name, service):
+        """The corrected example on a single server."""
+        (self.folder / "single.yaml").write_text(
+            f"extends: {EXAMPLES / name / 'fixed.yaml'}\nname: single\nservices: {{{service}: {{count: 1}}}}\n")
+        return "single.yaml"
+
+    def test_the_control_of_zookeeper(self):
+        self.assert_control(self.example("zookeeper", "zk"), "zk", "properties=[forceSync=no]",
+                            "properties=[forceSync=yes]", *power_failures("zk"))
+
+    def test_the_control_of_pulsar(self):
+        self.assert_control(self.example("pulsar", "pulsar"), "pulsar", "properties=[journalSyncData=false]",
+                            "properties=[journalSyncData=true]", "{at: 0s, pause: billing, for: 5s}",
+                            power_failures("pulsar")[0])
+
+    def test_the_control_of_rabbitmq(self):
+        setting = "env=[RABBITMQ_SERVER_START_ARGS=-ra wal_sync_method %s]"
+        self.assert_control(self.example("rabbitmq", "rabbit"), "rabbit", setting % "none", setting % "datasync",
+                            "{at: 0s, pause: ship, for: 5s}", power_failures("rabbit")[0])
 
 
 class Examples(RealTest):
