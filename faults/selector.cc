@@ -266,6 +266,10 @@ tl::unexpected<Error> matches_nothing(std::string_view text, std::string_view wh
 
 Result<void> validate_name(const std::string& text, const Roster& roster, std::span<const std::string> bound) {
   if (std::find(bound.begin(), bound.end(), text) != bound.end() || !named(roster, text).empty()) return {};
+  if (!text.empty() && text.find_first_not_of("0123456789.,% ") == std::string::npos)
+    return tl::unexpected(
+        Error{ErrorCode::kInvalid, fmt::format("`{}` matches no node", escape::excerpt(text)),
+              "write a share as in `10%` or `0.5%`, a time as in `200ms`, and a node as in `worker-1`"});
   std::vector<std::string> candidates = distinct(roster, &NodePlace::name);
   for (const std::string& role : distinct(roster, &NodePlace::role)) candidates.push_back(role + "s");
   for (const auto& [group, nodes] : roster.groups) candidates.push_back(group);

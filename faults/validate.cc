@@ -6,6 +6,7 @@
 #include "faults/bad_record.h"
 #include "faults/deploy.h"
 #include "faults/disk_match.h"
+#include "faults/forget_connections.h"
 #include "faults/kind.h"
 #include "faults/plan.h"
 #include "faults/rolling_deploy.h"
@@ -117,6 +118,8 @@ class Validation final : private SettingsCheck {
               "a simulation restarts its nodes with `stop` or `rolling_deploy`");
     if (fault.kind == kBadRecord && vocabulary_.find_event("marked") == nullptr)
       mistake("", "the fault `bad_record` needs a real application", "use it with `system: application`");
+    if (fault.kind == kForgetConnections && vocabulary_.find_event("marked") == nullptr)
+      mistake("", "the fault `forget_connections` needs a real application", "a simulation has `reset_connections`");
     if (fault.kind == "kill_child") check_children(fault);
     if (fault.kind == kRollingDeploy) check_fixed_nodes(fault);
   }

@@ -5,7 +5,9 @@
 #include <unistd.h>
 
 #include <cstdint>
+#include <optional>
 #include <string>
+#include <vector>
 
 #include "wavetank/time.h"
 
@@ -20,7 +22,12 @@ enum class Control : uint64_t {
   kAskFirst,
   kAnswer,
   kSkewClock,
-  kBranch
+  kBranch,
+  kCutSocket,
+  kForgetSocket,
+  kIgnoreClients,
+  kRemainingTimeout,
+  kNoteMappings
 };
 inline constexpr uint64_t kUnlimited = ~uint64_t{0};
 
@@ -36,6 +43,20 @@ inline bool limit_link(const std::string& from, const std::string& to, uint64_t 
                    bits_per_second) == 0;
 }
 
+/// Replaces the directions in which one of the harness's TCP sockets loses all packets.
+inline void cut_socket(int descriptor, bool incoming, bool outgoing) {
+  ::syscall(kControlCall, Control::kCutSocket, descriptor, incoming ? 1 : 0, outgoing ? 1 : 0);
+}
+/// Ends its connection without a packet. The peer is reset when it next gets through.
+inline void forget_socket(int descriptor) { ::syscall(kControlCall, Control::kForgetSocket, descriptor); }
+/// Replaces the addresses whose handshakes a listener does not answer. 0.0.0.0 stands for all.
+inline void ignore_clients(int descriptor, const std::vector<std::string>& addresses) {
+  std::vector<uint32_t> numbers;
+  numbers.reserve(addresses.size());
+  for (const std::string& address : addresses) numbers.push_back(ntohl(::inet_addr(address.c_str())));
+  ::syscall(kControlCall, Control::kIgnoreClients, descriptor, numbers.data(), numbers.size());
+}
+
 /// Takes a snapshot, and goes on from it `count` times, one after the other. Returns the number of the branch, which
 /// ends when the harness exits. The call itself changes nothing in the run. State that a snapshot cannot hold ends
 /// the run, with an error that begins with kNoSnapshot.
@@ -45,8 +66,8 @@ inline size_t branch(size_t count) { return static_cast<size_t>(::syscall(kContr
 enum class DiskOperation : uint8_t { kAppend, kRead, kSync, kTruncate, kRename, kRemove, kList };
 
 struct DiskNotice {
-  /// The first three come once for each node.
-  enum Kind : uint8_t { kWrites, kSyncs, kWritesOutside, kLost, kAsks };
+  /// The first three and the last come once for each node.
+  enum Kind : uint8_t { kWrites, kSyncs, kWritesOutside, kLost, kAsks, kMaps };
   Kind kind = kWrites;
   DiskOperation operation = DiskOperation::kAppend;
   uint32_t label = 0;
@@ -69,6 +90,13 @@ inline void watch_disk(int pipe, uint32_t label) { ::syscall(kControlCall, Contr
 inline void power_off() { ::syscall(kControlCall, Control::kPowerOff); }
 /// Whether each operation on the watched disk first sends a DiskNotice::kAsks. Needs Options::disk_faults.
 inline void ask_first(bool asks) { ::syscall(kControlCall, Control::kAskFirst, asks ? 1 : 0); }
+/// Sends a DiskNotice::kMaps if a program can write a file of the watched disk through a mapping.
+inline void note_mappings() { ::syscall(kControlCall, Control::kNoteMappings); }
+/// The rest of the timeout of a call that waits only for the connection with these ports. Nothing if there is none.
+inline std::optional<Duration> remaining_timeout(uint16_t own_port, uint16_t peer_port) {
+  const long ns = ::syscall(kControlCall, Control::kRemainingTimeout, int{own_port}, int{peer_port});
+  return ns > 0 ? std::optional(Duration{ns}) : std::nullopt;
+}
 /// Sets how far the date is ahead for the node's programs. Their monotonic clocks do not change.
 inline void skew_clock(Duration offset) { ::syscall(kControlCall, Control::kSkewClock, offset.ns); }
 

@@ -45,6 +45,8 @@ sampled_recipes() {
   ./dev real --recipes "${options[@]}"
 }
 
+sampled_pairs() { ./dev real --proxy --seed "$(sample_seed)"; }
+
 # One mistake with its fix.
 sampled_deploys() {
   local name
@@ -58,7 +60,7 @@ sampled_servers() { ./dev real --servers "$(sample 1 dotnet etcd mysql pulsar)";
 full_stages=("format: ./dev format --check" "test: ./dev test --full" "catalogue: whole_catalogue" "page: ./dev page"
   "real: ./dev real" "flink: ./dev real --flink-kinds" "flink-folders: ./dev real --flink-folders"
   "power: ./dev real --power" "applications: ./dev real --applications" "recipes: sampled_recipes"
-  "deploys: sampled_deploys" "bad-records: ./dev real --bad-records"
+  "proxy: sampled_pairs" "deploys: sampled_deploys" "bad-records: ./dev real --bad-records"
   "rewinds: sampled_rewinds" "virtual-servers: sampled_servers" "servers: ./dev servers" "teeth: ./dev teeth --sample"
   "asan-readers: sanitized_readers" "asan-search: sanitized_search" "digests: same_digest --full" "fuzz: ./dev fuzz 10"
   "lint: ./dev lint --all" "examples: ./dev examples --full" "arm: ./dev arm" "package: ./dev package --try"

@@ -46,11 +46,12 @@ real_short() {
   local program=build/release/wavetank
   need "${packages[@]}" redis-server && with_python_clients && with_flink_jobs || return
   step "what a real run needs" "$program" test --check --deterministic || return 1
-  step "the recipe of Redis, under a kill" python3 -B tests/real/recipes_test.py "$program" -k redis || return 1
+  step "the recipe of Redis, and its control" python3 -B tests/real/recipes_test.py "$program" -k redis -k each_recipe || return 1
   step "a kill, on a real Kafka" python3 -B tests/real/kafka_test.py "$program" \
     KafkaTest.test_a_kill_within_a_transaction_loses_and_duplicates_nothing || return 1
   step "the tutorial's command, and the replay of its failure" python3 -B tests/real/kafka_test.py "$program" \
     KafkaTest.test_the_command_of_the_tutorial_finds_a_failure_that_replays || return 1
+  step "the proxy, beside direct connections" python3 -B tests/real/invisible_proxy_test.py "$program" || return 1
   step "a deploy that renames the consumer group" python3 -B tests/real/deploy_test.py "$program" || return 1
   step "a bad record that takes its batch with it" python3 -B tests/real/bad_records_test.py "$program" \
     BadRecords.test_one_bad_record_takes_its_batch_with_it || return 1
@@ -69,6 +70,12 @@ real_recipes() {
 real_deploys() {
   need postgresql && with_python_clients && with_duckdb && with_flink_jobs || return
   python3 -B tests/real/deploy_examples.py build/release/wavetank build/deploys "$@"
+}
+
+real_proxy() {
+  need "${packages[@]}" iproute2 util-linux || return
+  compile release "wavetank" wavetank || return 1
+  python3 -B tests/real/invisible_proxy_test.py build/release/wavetank "$@"
 }
 
 real_bad_records() {
@@ -91,6 +98,7 @@ real() {
     --short) real_short; return ;;
     --deploys) real_deploys "${@:2}"; return ;;
     --bad-records) real_bad_records "${@:2}"; return ;;
+    --proxy) real_proxy "${@:2}"; return ;;
     --power) real_power; return ;;
     --recipes) real_recipes "${@:2}"; return ;;
     --servers) real_servers "${@:2}"; return ;;

@@ -46,17 +46,19 @@ FaultKind reject_kind();
 FaultKind rescale_kind();
 FaultKind deploy_kind();
 FaultKind bad_record_kind();
+FaultKind forget_connections_kind();
 
 std::span<const FaultKind> all_fault_kinds() {
 #define WAVETANK_LIST_KIND(name) name##_kind(),
-  static const auto kinds = std::to_array<FaultKind>({WAVETANK_FAULT_KINDS(WAVETANK_LIST_KIND) hold_kind(),
-                                                      reject_kind(), rescale_kind(), deploy_kind(), bad_record_kind()});
+  static const auto kinds =
+      std::to_array<FaultKind>({WAVETANK_FAULT_KINDS(WAVETANK_LIST_KIND) hold_kind(), reject_kind(), rescale_kind(),
+                                deploy_kind(), bad_record_kind(), forget_connections_kind()});
 #undef WAVETANK_LIST_KIND
   return kinds;
 }
 
 std::span<const FaultKind> fault_kinds() {
-  constexpr size_t kSpecialKinds = 5;
+  constexpr size_t kSpecialKinds = 6;
   return all_fault_kinds().first(all_fault_kinds().size() - kSpecialKinds);
 }
 

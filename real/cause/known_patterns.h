@@ -107,6 +107,10 @@ inline constexpr Pattern kNoReconnect{
     "no-reconnect", "The client gave up after its connections were refused",
     "Let the client retry without a limit, restart the consumer when it reports a crash, or let the process exit with "
     "an error code so that it is restarted. If a framework owns the consumer, upgrade it."};
+inline constexpr Pattern kHalfOpenConnection{
+    "half-open-connection", "A program kept waiting on a connection that had died silently",
+    "Give each call a timeout, also a blocking read, and reconnect when it expires. Otherwise turn on the protocol's "
+    "heartbeat, or TCP keepalive with an idle time of about a minute; Linux's default is two hours."};
 inline constexpr Pattern kNoRetry{"no-retry", "A request failed, and the process neither repeated it nor exited",
                                   "Retry the request, or let the process exit on that error so that it is restarted."};
 inline constexpr Pattern kUnsentOffsets{
@@ -274,6 +278,7 @@ inline constexpr Pattern kKnownPatterns[] = {kAtLeastOnceSink,
                                              kExpiredTransaction,
                                              kFailedMigration,
                                              kFreshIdempotencyKey,
+                                             kHalfOpenConnection,
                                              kIgnoredDiskError,
                                              kIgnoredSendFailure,
                                              kIncompleteTransaction,

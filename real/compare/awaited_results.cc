@@ -64,12 +64,17 @@ OutputJudgement with_awaited_results(const ApplicationSpec& spec, const Record& 
   const Time end = std::max(ending.ended, ending.survey.at);
   const Duration waited = end - std::min(ending.caught_up, end);
   const std::string word = waited >= 1_s ? fmt::format("missing after {} s", waited / 1_s) : "missing";
+  const auto is_endless = [&](const HalfOpenConnection& each) {
+    return record.header.nodes[each.node].is_program() &&
+           std::min({each.closed, each.keepalive, each.timeout}) == Time::never();
+  };
   for (Finding& finding : run.findings) {
     if (!has_losses(finding)) continue;
     reword_summary(finding.summary, word);
     for (std::string& witness : finding.witnesses)
       if (const size_t at = witness.find(": "); at != std::string::npos && witness.substr(at).starts_with(": lost: "))
         witness.replace(at, std::string_view(": lost").size(), ": missing");
+    if (std::ranges::any_of(record.header.half_open, is_endless)) continue;
     finding.advice += finding.advice.empty() ? "" : " ";
     finding.advice +=
         "The run does not show that the missing results cannot come. If they may come later, as after a queue's "

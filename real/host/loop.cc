@@ -14,6 +14,7 @@
 #include <chrono>
 #include <list>
 #include <thread>
+#include <utility>
 
 namespace wavetank::real {
 namespace {
@@ -38,13 +39,15 @@ void make_transparent(Handle& socket) {
 
 class HostSocket final : public Socket, public std::enable_shared_from_this<HostSocket> {
  public:
-  explicit HostSocket(Tcp::socket socket) : socket_(std::move(socket)) {
+  HostSocket(Tcp::socket socket, const Network& network) : socket_(std::move(socket)), network_(network) {
     socket_.set_option(Tcp::no_delay(true), ignored_);
+    ports_ = {socket_.local_endpoint(ignored_).port(), socket_.remote_endpoint(ignored_).port()};
   }
 
   void read(std::function<void(std::string_view)> received) override {
     socket_.async_read_some(asio::buffer(incoming_), [self = shared_from_this(), received = std::move(received)](
                                                          SocketError error, size_t size) {
+      self->note(error);
       // The receiver may start the next read, which can fill the buffer at once.
       received(std::string(self->incoming_.data(), error ? 0 : size));
     });
@@ -53,7 +56,10 @@ class HostSocket final : public Socket, public std::enable_shared_from_this<Host
   void write(std::string bytes, std::function<void()> written) override {
     outgoing_ = std::move(bytes);
     asio::async_write(socket_, asio::buffer(outgoing_),
-                      [self = shared_from_this(), written = std::move(written)](SocketError, size_t) { written(); });
+                      [self = shared_from_this(), written = std::move(written)](SocketError error, size_t) {
+                        self->note(error);
+                        written();
+                      });
   }
 
   void end_writing() override { socket_.shutdown(Tcp::socket::shutdown_send, ignored_); }
@@ -63,8 +69,33 @@ class HostSocket final : public Socket, public std::enable_shared_from_this<Host
     socket_.close(ignored_);
   }
 
+  bool is_broken() const override { return broken_; }
+
+  void when_closed(std::function<void()> closed) override {
+    socket_.async_wait(Tcp::socket::wait_error, [closed = std::move(closed)](SocketError error) {
+      if (!error) closed();
+    });
+  }
+
+  void cut(SocketCut cut) override {
+    if (socket_.is_open() && std::exchange(cut_, cut) != cut) network_.cut_socket(socket_.native_handle(), cut);
+  }
+
+  void forget() override {
+    if (socket_.is_open()) network_.silence_socket(socket_.native_handle());
+    socket_.close(ignored_);
+  }
+
+  PortPair ports() const override { return ports_; }
+
  private:
+  void note(SocketError error) { broken_ |= error && error != asio::error::eof && socket_.is_open(); }
+
   Tcp::socket socket_;
+  const Network& network_;
+  PortPair ports_;
+  SocketCut cut_;
+  bool broken_ = false;
   std::array<char, 1 << 16> incoming_{};
   std::string outgoing_;
   SocketError ignored_;  // reading a broken socket reports it
@@ -72,26 +103,36 @@ class HostSocket final : public Socket, public std::enable_shared_from_this<Host
 
 class HostListener final : public Listener {
  public:
-  HostListener(Tcp::acceptor acceptor, NodeId node, Sockets::Accepted accepted)
-      : acceptor_(std::make_shared<Tcp::acceptor>(std::move(acceptor))), node_(node), accepted_(std::move(accepted)) {
+  HostListener(Tcp::acceptor acceptor, const Network& network, NodeId node, Sockets::Accepted accepted)
+      : acceptor_(std::make_shared<Tcp::acceptor>(std::move(acceptor))),
+        network_(network),
+        node_(node),
+        accepted_(std::move(accepted)) {
     accept();
+  }
+
+  void ignore(const std::vector<std::string>& addresses) override {
+    if (std::exchange(ignored_, addresses) != addresses) network_.ignore_clients(acceptor_->native_handle(), addresses);
   }
 
  private:
   void accept() {
-    acceptor_->async_accept([this, open = std::weak_ptr<Tcp::acceptor>(acceptor_)](SocketError error,
-                                                                                   Tcp::socket socket) {
-      if (open.expired()) return;
-      accept();
-      const Tcp::endpoint peer = socket.remote_endpoint(error);
-      if (!error)
-        accepted_(std::make_shared<HostSocket>(std::move(socket)), {node_, peer.address().to_string(), peer.port()});
-    });
+    acceptor_->async_accept(
+        [this, open = std::weak_ptr<Tcp::acceptor>(acceptor_)](SocketError error, Tcp::socket socket) {
+          if (open.expired()) return;
+          accept();
+          const Tcp::endpoint peer = socket.remote_endpoint(error);
+          if (!error)
+            accepted_(std::make_shared<HostSocket>(std::move(socket), network_),
+                      {node_, peer.address().to_string(), peer.port()});
+        });
   }
 
   std::shared_ptr<Tcp::acceptor> acceptor_;
+  const Network& network_;
   NodeId node_;
   Sockets::Accepted accepted_;
+  std::vector<std::string> ignored_;
 };
 
 void watch_pipe(asio::posix::stream_descriptor& pipe, std::function<void()> readable) {
@@ -161,7 +202,7 @@ Result<std::unique_ptr<Listener>> HostLoop::listen(const Endpoint& local, Accept
   if (error)
     return make_error(ErrorCode::kInvalid,
                       fmt::format("cannot listen on {}:{}: {}", local.address, local.port, error.message()));
-  return std::make_unique<HostListener>(std::move(acceptor), local.node, std::move(accepted));
+  return std::make_unique<HostListener>(std::move(acceptor), network_, local.node, std::move(accepted));
 }
 
 void HostLoop::connect(const Endpoint& server, std::function<void(const SocketPointer&)> connected) {
@@ -172,8 +213,8 @@ void HostLoop::connect(const Endpoint& server, std::function<void(const SocketPo
     make_transparent(*socket);
     socket->bind({asio::ip::make_address_v4(server.source), 0});
   }
-  socket->async_connect(socket_address(server), [socket, connected = std::move(connected)](SocketError error) {
-    connected(error ? nullptr : std::make_shared<HostSocket>(std::move(*socket)));
+  socket->async_connect(socket_address(server), [this, socket, connected = std::move(connected)](SocketError error) {
+    connected(error ? nullptr : std::make_shared<HostSocket>(std::move(*socket), network_));
   });
 }
 

@@ -5,6 +5,7 @@
 #include <arpa/inet.h>
 #include <fcntl.h>
 #include <fmt/format.h>
+#include <netinet/tcp.h>
 #include <sched.h>
 #include <sys/mount.h>
 #include <sys/socket.h>
@@ -14,9 +15,11 @@
 #include <algorithm>
 #include <array>
 #include <cstdio>
+#include <cstdlib>
 #include <tuple>
 
-#include "env/text.h"
+#include "real/host/socket_faults.h"
+#include "real/host/tcp_table.h"
 
 namespace wavetank::real {
 namespace {
@@ -61,20 +64,24 @@ std::string diversion_commands(const std::string& address, uint16_t first_port, 
       address, first_port, last_port);
 }
 
-std::string tcp_sockets() {
-  return contents_of("/proc/thread-self/net/tcp") + contents_of("/proc/thread-self/net/tcp6");
+/// The table `local` routes between two sockets of one node, so it must come after the rule. A system without rules
+/// cannot cut a link either, and a kept broker has them from its first run.
+void drop_marked_packets() {
+  std::ignore = unless_abandoned([] {
+    run_iproute("ip",
+                fmt::format("rule add pref 10 fwmark {} blackhole\nrule add pref 20 lookup local\nrule delete pref 0\n",
+                            kMarkOfCutSocket),
+                kPurpose);
+    return true;
+  });
 }
 
 }  // namespace
 
 std::vector<std::string> sockets_with_port(uint16_t port) {
-  constexpr size_t kInodeColumn = 9;
   std::vector<std::string> inodes;
-  for (const std::string& line : lines_of(tcp_sockets())) {
-    const std::vector<std::string> columns = words_of(line);
-    if (columns.size() > kInodeColumn && columns[1].ends_with(fmt::format(":{:04X}", port)))
-      inodes.push_back(columns[kInodeColumn]);
-  }
+  for (const TcpEntry& entry : read_tcp_table())
+    if (entry.ports.own == port) inodes.push_back(entry.inode);
   return inodes;
 }
 
@@ -136,9 +143,11 @@ void HostNetwork::route_namespaces() const {
                                 "link set eth0 up\n"
                                 "route add default via 10.77.{0}.1\n",
                                 node, address_of(node)));
+    within(node, drop_marked_packets);
     routing += fmt::format("address add 10.77.{0}.1/24 dev node{0}\nlink set node{0} up\n", node);
   }
   run_iproute("ip", routing, kPurpose);
+  drop_marked_packets();
 }
 
 void HostNetwork::configure(NodeId node, const std::string& commands) const {
@@ -183,10 +192,13 @@ bool HostNetwork::intercept(NodeId node, uint16_t port) {
   if (!intercepted_.contains(node)) {
     std::string commands = diversion_commands(address, 1, kFirstEphemeralPort - 1) +
                            diversion_commands(address, kLastEphemeralPort + 1, UINT16_MAX - 1);
-    // The kernel refuses a connection only with one of its own addresses, but must still forward other packets to it.
-    commands += fmt::format("address add {0}/32 dev lo noprefixroute\nroute delete local {0} table local\n", address);
-    if (intercepted_.empty())
+    if (intercepted_.empty()) {
+      // The kernel sends a reset only from one of its own addresses, but must still forward other packets to them.
+      for (NodeId each = 0; each < nodes_.size(); ++each)
+        commands += fmt::format("address add {0}/32 dev lo noprefixroute\nroute delete local {0} table local\n",
+                                address_of(each));
       commands += "rule add pref 200 iif lo lookup main\nroute add local default dev lo table 100\n";
+    }
     const auto divert = [&] {
       run_iproute("ip", commands, kPurpose);
       return true;
@@ -237,31 +249,49 @@ void HostNetwork::limit(const LinkLimits& limits, std::string_view purpose) {
   limits_ = limits;
 }
 
+std::vector<TcpEntry> HostNetwork::tcp_table_of(NodeId node) const {
+  std::vector<TcpEntry> entries;
+  within(node, [&] { entries = read_tcp_table(); });
+  return entries;
+}
+
 bool HostNetwork::is_connected(NodeId from, NodeId to) const {
-  std::string sockets;
-  within(from, [&] { sockets = tcp_sockets(); });
-  // Each line has the peer as ADDRESS:PORT, and then the state: 01 is ESTABLISHED, and 02 is SYN_SENT.
-  const std::string peer = fmt::format("{:08X}:", ::inet_addr(address_of(to).c_str()));
-  for (size_t at = sockets.find(peer); at != std::string::npos; at = sockets.find(peer, at + 1))
-    if (const std::string state = sockets.substr(at + peer.size() + 4, 4); state == " 01 " || state == " 02 ")
-      return true;
-  return false;
+  return std::ranges::any_of(tcp_table_of(from), [peer = address_of(to)](const TcpEntry& entry) {
+    return entry.peer_address == peer && (entry.state == TCP_ESTABLISHED || entry.state == TCP_SYN_SENT);
+  });
 }
 
 std::set<uint16_t> HostNetwork::listening_ports(NodeId node) const {
-  std::string sockets;
-  within(node, [&] { sockets = tcp_sockets(); });
-  const std::string node_address = fmt::format("{:08X}", ::inet_addr(address_of(node).c_str()));
   std::set<uint16_t> ports;
-  for (const std::string& line : lines_of(sockets)) {
-    const std::vector<std::string> columns = words_of(line);  // number, local address, peer, state
-    if (columns.size() < 4 || columns[3] != "0A") continue;
-    const std::string& local = columns[1];
-    const std::string address = local.substr(0, local.find(':'));
-    if (address.ends_with(node_address) || address.find_first_not_of('0') == std::string::npos)
-      ports.insert(static_cast<uint16_t>(std::stoul(local.substr(address.size() + 1), nullptr, 16)));
-  }
+  for (const TcpEntry& entry : tcp_table_of(node))
+    if (entry.state == TCP_LISTEN && (entry.own_address == address_of(node) || entry.own_address == kEveryAddress))
+      ports.insert(entry.ports.own);
   return ports;
+}
+
+std::optional<TcpEnds> HostNetwork::connections(NodeId node) const {
+  TcpEnds ends;
+  for (const TcpEntry& entry : tcp_table_of(node))
+    if (entry.state != TCP_LISTEN) ends[entry.ports] = {entry.state == TCP_ESTABLISHED, entry.next_keepalive};
+  return ends;
+}
+
+/// ss(8) needs a kernel with CONFIG_INET_DIAG_DESTROY, and exits with 0 without it.
+bool HostNetwork::forget_connections(NodeId node, const std::set<PortPair>& relayed) {
+  within(node,
+         [] { std::ignore = std::system("PATH=$PATH:/usr/sbin:/sbin ss --tcp --numeric --kill >/dev/null 2>&1"); });
+  return std::ranges::none_of(tcp_table_of(node), [&](const TcpEntry& entry) {
+    return entry.state == TCP_ESTABLISHED && entry.peer_address.starts_with(prefix_) &&
+           entry.peer_address != address_of(node) && !relayed.contains(entry.ports);
+  });
+}
+
+void HostNetwork::cut_socket(int descriptor, SocketCut cut) const { cut_kernel_socket(descriptor, cut); }
+
+void HostNetwork::silence_socket(int descriptor) const { silence_kernel_socket(descriptor); }
+
+void HostNetwork::ignore_clients(int descriptor, const std::vector<std::string>& addresses) const {
+  drop_packets_from(descriptor, addresses);
 }
 
 void HostNetwork::within(NodeId node, const std::function<void()>& action) const {

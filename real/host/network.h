@@ -10,6 +10,7 @@
 
 #include "io/descriptor.h"
 #include "real/host/sandbox.h"
+#include "real/host/tcp_table.h"
 #include "real/world/network.h"
 #include "wavetank/roster.h"
 
@@ -35,6 +36,11 @@ class HostNetwork : public Network {
   void limit(const LinkLimits& limits, std::string_view purpose) override;
   bool is_connected(NodeId from, NodeId to) const override;
   std::set<uint16_t> listening_ports(NodeId node) const override;
+  std::optional<TcpEnds> connections(NodeId node) const final;
+  bool forget_connections(NodeId node, const std::set<PortPair>& relayed) override;
+  void cut_socket(int descriptor, SocketCut cut) const override;
+  void silence_socket(int descriptor) const override;
+  void ignore_clients(int descriptor, const std::vector<std::string>& addresses) const override;
   void within(NodeId node, const std::function<void()>& action) const final;
   int namespace_of(NodeId node) const override { return sandbox_.isolated ? nodes_.at(node).number() : -1; }
 
@@ -43,6 +49,7 @@ class HostNetwork : public Network {
   void configure(NodeId node, const std::string& commands) const;
 
  private:
+  std::vector<TcpEntry> tcp_table_of(NodeId node) const;
   void create_namespaces(const Roster& roster);
   void route_namespaces() const;
   void claim_loopback_range();

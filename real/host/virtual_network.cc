@@ -47,4 +47,20 @@ void VirtualNetwork::limit(const LinkLimits& limits, std::string_view /*purpose*
   applied_ = limits;
 }
 
+std::optional<Duration> VirtualNetwork::remaining_timeout(NodeId node, PortPair ports) const {
+  std::optional<Duration> timeout;
+  within(node, [&] { timeout = supervisor::remaining_timeout(ports.own, ports.peer); });
+  return timeout;
+}
+
+void VirtualNetwork::cut_socket(int descriptor, SocketCut cut) const {
+  supervisor::cut_socket(descriptor, cut.incoming, cut.outgoing);
+}
+
+void VirtualNetwork::silence_socket(int descriptor) const { supervisor::forget_socket(descriptor); }
+
+void VirtualNetwork::ignore_clients(int descriptor, const std::vector<std::string>& addresses) const {
+  supervisor::ignore_clients(descriptor, addresses);
+}
+
 }  // namespace wavetank::real

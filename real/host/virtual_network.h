@@ -16,6 +16,12 @@ class VirtualNetwork final : public HostNetwork {
   bool intercept(NodeId node, uint16_t port) override;
   NodeId behind_interception(NodeId node) const override { return node; }
   void limit(const LinkLimits& limits, std::string_view purpose) override;
+  std::optional<Duration> remaining_timeout(NodeId node, PortPair ports) const override;
+  /// The supervisor does that when it cuts the node's power.
+  bool forget_connections(NodeId /*node*/, const std::set<PortPair>& /*relayed*/) override { return true; }
+  void cut_socket(int descriptor, SocketCut cut) const override;
+  void silence_socket(int descriptor) const override;
+  void ignore_clients(int descriptor, const std::vector<std::string>& addresses) const override;
 
  private:
   void add_address(NodeId node, const std::string& address) const;

@@ -13,6 +13,7 @@
 #include "faults/recovery_outage.h"
 #include "faults/waiver.h"
 #include "real/cause/bad_record.h"
+#include "real/cause/half_open.h"
 #include "real/judge/account.h"
 #include "real/judge/causes.h"
 #include "real/judge/client_facts.h"
@@ -149,7 +150,7 @@ void note_virtual_time(const scenarios::Scenario& scenario, const Record& record
     const bool narrow = finding.verdict == Verdict::kViolated && std::ranges::count(broken, finding.invariant) == 0;
     if (!limited || (finding.verdict != Verdict::kHolds && !narrow)) continue;
     faults::waive_finding(
-        finding, fmt::format("virtual time cannot show that a limit on a time is {}; check it without --deterministic",
+        finding, fmt::format("virtual time cannot show that a limit on a time is {}; check it with --wall-time",
                              narrow ? "missed by less than a second" : "met"));
   }
 }
@@ -175,6 +176,13 @@ void excuse_outage(const Obstacle& obstacle, const Record& record, scenarios::Ru
     run.trouble +=
         "A service must start again on the data that a kill leaves. Code under test belongs in `programs`.\n" +
         record.log_tail(obstacle.node);
+}
+
+/// A fault that was milder than on Linux proves no pass. A failure under it stands, because that network is legal too.
+void doubt_differences(const Record& record, scenarios::RunResult& run) {
+  if (record.header.differences.empty() || scenarios::outcome_of(run.findings) != scenarios::Outcome::kHeld) return;
+  for (Finding& finding : run.findings)
+    if (finding.verdict == Verdict::kHolds) faults::waive_finding(finding, record.header.differences.front());
 }
 
 struct CheckedData {
@@ -280,11 +288,13 @@ scenarios::RunResult judge(const OutputJudge& experiment, const Record& record, 
         fmt::format("The application did not catch up: {}.\n{}", obstacle->text, record.log_tail(obstacle->node));
   review.excuse_faults(record, run);
   doubt_unknown_calls(record, run);
+  doubt_differences(record, run);
   review.describe(record, run);
   if (!header.digest.empty()) note_virtual_time(scenario, record, run);
   conclude_with_controls(header.controls, run);
   run.real->causes =
       causes_of({experiment, calls, output.results, data->damage, data->checks, obstacle, patterns}, run);
+  if (patterns) explain_half_open(calls, output.damaged, run.real->causes);
   explain_bad_records(calls, output.damaged, run.real->causes);
   experiment.explain_versions(calls, run);
   if (!run.real->causes.empty()) run.real->cause = run.real->causes.front();

@@ -32,7 +32,8 @@ void doubt_unknown_calls(const Record& record, scenarios::RunResult& run) {
   for (Finding& finding : run.findings)
     if (finding.verdict == Verdict::kViolated || finding.verdict == Verdict::kHolds)
       faults::waive_finding(finding, reason);
-  run.trouble = "The run failed, but " + reason + ".\nTest these faults without --deterministic.\n";
+  run.trouble = "The run failed, but " + reason +
+                ".\nTo test it in wall time, add `time: wall` to the scenario, or pass --wall-time.\n";
 }
 
 }  // namespace wavetank::real

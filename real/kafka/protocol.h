@@ -22,6 +22,7 @@ class KafkaProtocol final : public Protocol {
   std::optional<std::vector<Frame>> read(bool from_server, std::string_view bytes) override;
   /// A client that wants TLS or SASL would retry without end.
   void require_readable(const Exchange& exchange, const std::string& client) const override;
+  bool closes_at_end() const override { return true; }
   std::optional<Treatment> treatment_for(const Exchange& request, const faults::Rejection& error) const override;
   /// A request on which the broker must not act gets a substitute, which keeps the order of the replies.
   void reject(Frame& request, const faults::Rejection& rejection) override;

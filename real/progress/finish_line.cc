@@ -29,7 +29,8 @@ Time FinishLine::commit_due() const {
 /// An application that has not caught up by then is stuck.
 Time FinishLine::deadline_for(const FinishEvidence& evidence) const {
   if (shows_outage(evidence)) return std::max(commit_due(), progressed_ + terms_.kafka_within);
-  return std::max(commit_due(), std::max(progressed_, available_) + terms_.converge_within);
+  return std::max({commit_due(), evidence.excused_until,
+                   std::max({progressed_, available_, evidence.reconnected}) + terms_.converge_within});
 }
 
 bool FinishLine::has_caught_up(const FinishEvidence& evidence) const {
@@ -53,7 +54,8 @@ FinishLine::Step FinishLine::next(const FinishEvidence& evidence) {
   const Time silent = std::max(quiet_since, evidence.failures_noticed) + evidence.silence;
   if (now < silent) return terms_.interim ? once(Step::kEndIfRight, quiet_since) : Step::kWait;
   // Without committed offsets, nothing shows that missing output will not come.
-  if (!obstacle && now >= silent + (evidence.has_offsets ? terms_.missing_within : terms_.converge_within))
+  const Duration patience = evidence.has_offsets ? terms_.missing_within : terms_.converge_within;
+  if (!obstacle && now >= std::max(std::max(silent, evidence.reconnected) + patience, evidence.excused_until))
     return Step::kEnd;
   const Step step = once(Step::kEndIfComplete, quiet_since);
   if (step != Step::kWait || !obstacle || now <= deadline) return step;

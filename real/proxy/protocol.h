@@ -29,6 +29,9 @@ class Protocol {
   virtual std::optional<std::vector<Frame>> read(bool from_server, std::string_view bytes) = 0;
   /// Abandons the run if the exchange shows that `client` wants what the test's server lacks, such as TLS.
   virtual void require_readable(const Exchange& /*exchange*/, const std::string& /*client*/) const {}
+  /// Whether its servers close a connection at the end of its stream, as they do at a reset. The relay then ends the
+  /// stream in place of a client's reset, and still sees the replies that the client has left behind.
+  virtual bool closes_at_end() const { return false; }
   /// Nothing unless a real server could answer this very request with `error`. Otherwise kPassed if the server is to
   /// get the request, or else kRejected.
   virtual std::optional<Treatment> treatment_for(const Exchange& /*request*/,

@@ -1,10 +1,15 @@
 // Relay: carries TCP connections between nodes, and asks what to do with each frame. It knows no protocol.
+//
+// The relay ends TCP on each side, but neither end may notice that. It therefore passes on how a stream ends, loses the
+// packets of both sides while their link is cut, and sends nothing for an end that has vanished.
+// tests/real/invisible_proxy_test.py compares it with direct connections.
 #pragma once
 
 #include <functional>
 #include <list>
 #include <map>
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -37,6 +42,26 @@ class RelayRules {
   virtual bool holds(NodeId from, NodeId to) const = 0;
   /// The client has closed its end of a connection.
   virtual void client_left(uint32_t connection) = 0;
+
+  /// In bits per second. 0 is a cut, and nothing means no limit.
+  virtual std::optional<uint64_t> bandwidth(NodeId from, NodeId to) const = 0;
+  /// The addresses of the clients that are cut off from all servers of a route.
+  virtual std::vector<std::string> cut_off_clients(const Route& route) const = 0;
+  /// As Network::connections().
+  virtual std::optional<TcpEnds> connections_of(NodeId node) const = 0;
+  /// The socket of `node` with these ports has lost its other end without a packet. Returns false to have it reset.
+  virtual bool leave_half_open(NodeId node, NodeId peer, PortPair ports) = 0;
+};
+
+class RelayedConnection;
+
+/// What the connections of one relay share.
+struct RelayContext {
+  Loop& loop;
+  Sockets& sockets;
+  RelayRules& rules;
+  std::function<void(uint32_t connection)> remove;
+  std::map<std::pair<NodeId, NodeId>, Time> link_free_at = {};  ///< of the links with a limit
 };
 
 class Relay {
@@ -55,13 +80,18 @@ class Relay {
   void release(const void* cause);
   /// Must be called when RelayRules::holds() may have become false.
   void review_holds();
+  /// Must be called when RelayRules::bandwidth() has changed. A cut applies at once.
+  void review_links();
+  /// The node loses its ends of the connections whose links are cut. Returns the ports of all sockets on their way.
+  std::set<PortPair> power_off(NodeId node);
+  /// Neither end learns of it before it sends a packet.
+  void forget_between(NodeId one, NodeId other);
   /// Resets the connections to a server.
   void reset_server(NodeId server);
   void reset_between(NodeId one, NodeId other);
   bool is_connected(NodeId one, NodeId other) const;
 
  private:
-  struct Connection;
   struct Entrance {
     Route route;
     std::unique_ptr<Listener> listener = {};
@@ -71,14 +101,15 @@ class Relay {
   const Endpoint* choose_server(Entrance& entrance) const;
   void open_or_close(Entrance& entrance);
   void accept(Entrance& entrance, const SocketPointer& socket, const Endpoint& peer);
-  void connect(Connection& connection, std::vector<Endpoint> ways);
+  void find_vanished_ends();
 
-  Loop& loop_;
-  Sockets& sockets_;
-  RelayRules& rules_;
+  RelayContext context_;
+  Loop& loop_ = context_.loop;
+  RelayRules& rules_ = context_.rules;
   std::list<Entrance> entrances_;
   std::set<NodeId> available_;
-  std::map<uint32_t, std::unique_ptr<Connection>> connections_;  // by number
+  std::map<uint32_t, std::shared_ptr<RelayedConnection>> connections_;  // by number
+  bool searches_again_ = false;                                         // find_vanished_ends() is scheduled
   uint32_t opened_ = 0;
 };
 

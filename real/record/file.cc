@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <filesystem>
 
 #include "env/escape.h"
@@ -68,6 +69,12 @@ class RecordParser {
     const JsonValue* const header = line.find("header");
     if (header == nullptr) return "the member \"header\" is missing";
     reading_.read(*header, record_.header);
+    const auto fits = [this](const HalfOpenConnection& each) {
+      return is_node(each.node) && is_node(each.peer) && is_plausible(each.since) &&
+             std::ranges::all_of(std::array{each.closed, each.keepalive, each.timeout}, is_plausible_or_never);
+    };
+    if (reading_.ok() && !std::ranges::all_of(record_.header.half_open, fits))
+      return "a half-open connection has a node or a time that does not fit the header";
     return reading_.trouble();
   }
 

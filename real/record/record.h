@@ -113,8 +113,9 @@ struct ProcessEvent {
 struct DiskEvent {
   /// The first three are recorded once for each node. The next two are the effects of `power_off` and `fail_disk`.
   /// Wall time shows only kFound: a file that a program had in its own or in the shared folder at the end.
-  enum class Kind : uint8_t { kWrites, kSyncs, kWritesOutside, kLost, kFailed, kFound };
-  BOOST_DESCRIBE_NESTED_ENUM(Kind, kWrites, kSyncs, kWritesOutside, kLost, kFailed, kFound)
+  /// kMaps is a writable mapping, which hides its writes.
+  enum class Kind : uint8_t { kWrites, kSyncs, kWritesOutside, kLost, kFailed, kMaps, kFound };
+  BOOST_DESCRIBE_NESTED_ENUM(Kind, kWrites, kSyncs, kWritesOutside, kLost, kFailed, kMaps, kFound)
   Time at;
   NodeId node = kNoNode;
   Kind kind = Kind::kWrites;
@@ -279,6 +280,17 @@ struct BadRecord {
   std::vector<std::string> values = {};
 };
 
+/// The end of a relayed connection whose other end has gone without a packet, as in a power failure.
+struct HalfOpenConnection {
+  NodeId node = kNoNode;
+  NodeId peer = kNoNode;
+  Time since;
+  Time closed = Time::never();  ///< when it was first seen to be gone
+  // Of one that was still open when it was last seen:
+  Time keepalive = Time::never();  ///< its next probe
+  Time timeout = Time::never();    ///< of the call that waits for it; only virtual time shows that
+};
+
 /// What the run was. The file has it on its first line.
 struct RecordHeader {
   std::string scenario;  ///< as a scenario file, without the values of environment variables
@@ -306,6 +318,8 @@ struct RecordHeader {
   std::vector<PreviousOutput> previous_outputs = {};  ///< empty unless the run involves two versions
   std::vector<std::string> accepted_changes = {};     ///< the entries of `deploy.accept` that are for this change
   std::vector<BadRecord> bad_records = {};
+  std::vector<HalfOpenConnection> half_open = {};
+  std::vector<std::string> differences = {};  ///< where this machine could not carry out a fault as Linux would
 };
 
 struct TimeSpan {
@@ -382,11 +396,12 @@ BOOST_DESCRIBE_STRUCT(TopicSchema, (), (topic, text))
 BOOST_DESCRIBE_STRUCT(ControlRun, (), (kind, passed, note))
 BOOST_DESCRIBE_STRUCT(PreviousOutput, (), (name, ignore, identity, exactly_once))
 BOOST_DESCRIBE_STRUCT(BadRecord, (), (entry, damage, description, excerpt, base, values))
+BOOST_DESCRIBE_STRUCT(HalfOpenConnection, (), (node, peer, since, closed, keepalive, timeout))
 BOOST_DESCRIBE_STRUCT(RecordHeader, (),
                       (scenario, path, seed, kafka_version, began_unix_ms, query, nodes, inputs, parallel_runs,
                        longest_stall, strict, schemas, digest, preloaded, flink_version, checkpoint_interval,
                        replaced_settings, unknown_calls, controls, flink_facts, measurements, previous_outputs,
-                       accepted_changes, bad_records))
+                       accepted_changes, bad_records, half_open, differences))
 BOOST_DESCRIBE_STRUCT(TimeSpan, (), (from, to))
 BOOST_DESCRIBE_STRUCT(FaultOutcome, (), (ledger, disrupted, lanes))
 BOOST_DESCRIBE_STRUCT(Record, (),

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "env/check.h"
+#include "faults/forget_connections.h"
 #include "faults/kafka_errors.h"
 #include "real/progress/obstacles.h"
 #include "real/record/operation.h"
@@ -164,6 +165,9 @@ void ProcessCluster::power_off(NodeId node) {
   signal(node, NodeProcess::Signal::kPause);  // cutting the links takes a few milliseconds
   nodes_[node].silent = true;
   apply_limits();
+  if (!world_.network.forget_connections(node, relay_.power_off(node)))
+    differences_.push_back("this kernel cannot end the direct connections of " + specs_[node].name +
+                           " silently, so their peers may have been told; test this fault with --deterministic");
   if (world_.machines != nullptr) world_.machines->power_off(node);
   kill(node);
 }
@@ -198,6 +202,12 @@ void ProcessCluster::resume(NodeId node) {
 }
 
 void ProcessCluster::post(Address to, Message message) {
+  if (message.type == message_type(faults::kForgetConnections)) {
+    const NodeId other = decode<NodeId>(message.head).value();
+    relay_.forget_between(to.node, other);
+    just_reset_.emplace_back(std::minmax(to.node, other));
+    return;
+  }
   if (message.type != kTerminate && on_message) return on_message(message);
   CHECK(message.type == kTerminate, "a real process receives only the shutdown signal");
   nodes_.at(to.node).stopping = true;
@@ -249,12 +259,37 @@ void ProcessCluster::apply_limits() {
     }
   world_.network.limit(limits, "a network fault");
   limits_ = std::move(limits);
-  relay_.review_holds();
+  relay_.review_links();
 }
 
-bool ProcessCluster::is_cut(NodeId from, NodeId to) const {
+std::optional<uint64_t> ProcessCluster::bandwidth(NodeId from, NodeId to) const {
   const auto limit = limits_.find({from, to});
-  return limit != limits_.end() && limit->second.bits_per_second == 0;
+  return limit == limits_.end() ? std::nullopt : std::optional<uint64_t>(limit->second.bits_per_second);
+}
+
+bool ProcessCluster::is_cut(NodeId from, NodeId to) const { return bandwidth(from, to) == 0U; }
+
+std::vector<std::string> ProcessCluster::cut_off_clients(const Route& route) const {
+  const auto is_cut_off = [&](NodeId client) {
+    return !route.servers.empty() && std::ranges::all_of(route.servers, [&](const Endpoint& server) {
+      return is_cut(client, server.node) || is_cut(server.node, client);
+    });
+  };
+  std::vector<std::string> addresses;
+  if (route.local && is_cut_off(route.entrance.node)) addresses.emplace_back(kEveryAddress);
+  for (NodeId client = 0; client < nodes_.size() && !route.local; ++client)
+    if (is_cut_off(client)) addresses.push_back(world_.network.address_of(client));
+  return addresses;
+}
+
+/// Wavetank's own clients are not under test. A broker's sessions do not depend on its connections.
+bool ProcessCluster::leave_half_open(NodeId node, NodeId peer, PortPair ports) {
+  const NodeKind kind = kind_of_role(specs_[node].role);
+  if (is_test_client(kind)) return false;
+  if (!is_broker_or_controller(kind) && nodes_[node].server == nullptr &&
+      !is_test_client(kind_of_role(specs_[peer].role)))
+    half_open_.add(node, peer, ports, now());
+  return true;
 }
 
 void ProcessCluster::look_for_traffic() {

@@ -9,6 +9,7 @@
 #include "real/kafka/steps.h"
 #include "real/proxy/action.h"
 #include "real/proxy/relay.h"
+#include "real/run/half_open.h"
 #include "real/run/log_tail.h"
 #include "real/run/platform.h"
 #include "wavetank/check.h"
@@ -66,6 +67,10 @@ class ProcessCluster final : public Cluster, private RelayRules {
   std::vector<scenarios::ProcessLog> logs() const;
   void keep_whole_logs() { whole_logs_ = true; }
   bool is_cut(NodeId from, NodeId to) const;
+  /// Those of programs and services.
+  HalfOpenConnections& half_open() { return half_open_; }
+  /// As RecordHeader::differences.
+  const std::vector<std::string>& differences() const { return differences_; }
   /// Starts the process of a node that is up and has none.
   void launch(NodeId node);
   /// Takes a node whose process has exited down permanently, so that no fault starts it again.
@@ -96,7 +101,8 @@ class ProcessCluster final : public Cluster, private RelayRules {
   void pause(NodeId node) override;
   void resume(NodeId node) override;
   void replace(NodeId node) override;
-  /// The shutdown signal goes to the process, and any other message to `on_message`.
+  /// The shutdown signal goes to the process, the request of `forget_connections` to the relay, and any other
+  /// message to `on_message`.
   void post(Address to, Message message) override;
   void add_rule(MessageRule* rule) override;
   void remove_rule(MessageRule* rule) override;
@@ -158,6 +164,10 @@ class ProcessCluster final : public Cluster, private RelayRules {
   Action decide(Frame& frame) override;
   bool holds(NodeId from, NodeId to) const override;
   void client_left(uint32_t connection) override;
+  std::optional<uint64_t> bandwidth(NodeId from, NodeId to) const override;
+  std::vector<std::string> cut_off_clients(const Route& route) const override;
+  std::optional<TcpEnds> connections_of(NodeId node) const override { return world_.network.connections(node); }
+  bool leave_half_open(NodeId node, NodeId peer, PortPair ports) override;
   Action action_for(NodeId from, NodeId to, const Frame& frame);
   Action action_of_rules(const MessageInFlight& flight, const Frame& frame);
   std::vector<std::string_view> names_of(const Exchange& exchange) const;
@@ -180,6 +190,8 @@ class ProcessCluster final : public Cluster, private RelayRules {
   std::deque<Node> nodes_;
   std::vector<faults::LinkRule*> rules_;
   LinkLimits limits_;
+  HalfOpenConnections half_open_{world_.network};
+  std::vector<std::string> differences_;
   ServiceSteps service_steps_;
   std::vector<Hold> holds_;
   std::vector<std::pair<NodeId, NodeId>> just_reset_;  // by the faults that the current frame has triggered

@@ -146,6 +146,7 @@ const ProgressSurvey& Deployment::survey(uint32_t in_sync) {
   for (const NodePlace& node : setup_.roster.nodes)
     if (site_.cluster.state(node.id) != NodeState::kUp || is_cut_off(node.id)) survey.absent.push_back(node.id);
   survey.at = site_.now();
+  site_.cluster.half_open().refresh(survey.at);
   return site_.recorder.record().ending.survey = std::move(survey);
 }
 
@@ -220,6 +221,8 @@ Record Deployment::snapshot() {
   input_.bad_records().move_to_header(copy);
   copy.ending.ended = site_.now();
   copy.header.longest_stall = site_.longest_stall;
+  copy.header.half_open = site_.cluster.half_open().all();
+  copy.header.differences = site_.cluster.differences();
   copy.logs = site_.cluster.logs();
   if (!options_.deterministic) add_found_files(site_.world.sandbox.folder, copy);
   secrets_.hide(copy);

@@ -71,6 +71,7 @@ class Driver {
       send_input();
       converge();
     }
+    if (site_.world.machines != nullptr) site_.world.machines->note_mappings();
     site_.annotate(kNoNode, "the run ends, and all processes are killed");
     return snapshot();
   }

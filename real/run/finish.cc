@@ -55,7 +55,9 @@ FinishEvidence gather_evidence(Deployment& deployment, const FinishTerms& terms)
           .failures_noticed = std::max(failures_noticed(site), delivered),
           // An input that pauses makes the intervals of the run itself meaningless.
           .silence = terms.interim ? site.setup.settle + terms.commit_period
-                                   : site.silence.needed(site.setup.settle, site.activity().commit_interval())};
+                                   : site.silence.needed(site.setup.settle, site.activity().commit_interval()),
+          .excused_until = site.cluster.half_open().excused_until(site.setup.heartbeat),
+          .reconnected = site.cluster.half_open().last_closed()};
 }
 
 /// A completed checkpoint shows as much as committed offsets do, and `settle` already covers a further one.

@@ -39,6 +39,12 @@ void VirtualMachines::begin(Record& record) {
   for (NodeId node = 0; node < record.header.nodes.size(); ++node)
     if (!is_test_client(record.header.nodes[node].kind()))
       network_.within(node, [&] { supervisor::watch_disk(writer_.number(), node); });
+  note_mappings();
+}
+
+void VirtualMachines::note_mappings() {
+  for (NodeId node = 0; node < record_->header.nodes.size(); ++node) network_.within(node, supervisor::note_mappings);
+  read_notices();
 }
 
 void VirtualMachines::power_off(NodeId node) {
@@ -76,6 +82,7 @@ int VirtualMachines::error_for(const supervisor::DiskNotice& notice) const {
 void VirtualMachines::read_notices() {
   using supervisor::DiskNotice;
   static_assert(static_cast<int>(DiskNotice::kAsks) == static_cast<int>(DiskEvent::Kind::kFailed));
+  static_assert(static_cast<int>(DiskNotice::kMaps) == static_cast<int>(DiskEvent::Kind::kMaps));
   constexpr size_t kMostRecordedFailures = 200;
   for (DiskNotice notice; ::read(reader_.number(), &notice, sizeof notice) > 0;) {
     const Time now = Time{} + (loop_.now() - origin_);

@@ -23,7 +23,8 @@ bool is_scheduled(const faults::Trigger& trigger, const std::vector<faults::Ledg
 
 void start_jvms_quickly() {
   const std::string options = "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote ";
-  ::setenv("JAVA_TOOL_OPTIONS", (options + io::environment_variable("JAVA_TOOL_OPTIONS")).c_str(), 1);
+  const std::string inherited = io::environment_variable("JAVA_TOOL_OPTIONS");
+  if (!inherited.starts_with(options)) ::setenv("JAVA_TOOL_OPTIONS", (options + inherited).c_str(), 1);
 }
 
 Pacer::Pacer(Deployment& deployment, const faults::Injector& injector, Settings settings)
@@ -107,7 +108,8 @@ void Pacer::recover(Time healed, Duration longest_idle) {
   const Time idle_until = healed + longest_idle;
   while (settings_.idle && !are_workers_back(healed) && site_.now() < idle_until) flow(idle_until);
   settings_.idle = false;
-  const Time limit = healed + settings_.converge_within;
+  const Time limit =
+      std::max(healed + settings_.converge_within, site_.cluster.half_open().excused_until(site_.setup.heartbeat));
   while (!(are_workers_back(healed) && takes_requests()) && site_.now() < limit) flow(limit);
   feed_each_partition();
   while (!takes_requests() && site_.now() < limit) flow(limit);

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <set>
 
+#include "faults/forget_connections.h"
 #include "faults/kafka_errors.h"
 #include "faults/possible_nodes.h"
 #include "real/record/steps.h"
@@ -36,6 +37,7 @@ constexpr RealFault kRealFaults[] = {{"kill"},
                                      {"hold"},
                                      {"reject"},
                                      {"reset_connections"},
+                                     {faults::kForgetConnections, true},
                                      {"power_off", true, true},
                                      {"fail_disk", true, true},
                                      {"clock_skew", true, true},

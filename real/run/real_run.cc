@@ -42,7 +42,7 @@ std::string difference_of_replay(const supervisor::Trace& trace, const superviso
 }  // namespace
 
 WorldOrder world_order(const Experiment& experiment, const Setup& setup, uint64_t seed, const RealOptions& options) {
-  return {.sandbox = {.isolated = options.isolated, .stop = options.stop},
+  return {.sandbox = {.isolated = options.isolated, .stop = options.stop, .host = setup.host},
           .roster = setup.roster,
           .kafka = options.kafka,
           .seed = seed,

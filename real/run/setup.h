@@ -10,6 +10,7 @@
 #include "real/host/sandbox.h"
 #include "real/kafka/steps.h"
 #include "real/record/node_kind.h"
+#include "real/run/half_open.h"
 #include "real/world/broker.h"
 #include "real/world/processes.h"
 #include "scenarios/pace_spec.h"
@@ -103,7 +104,9 @@ struct Setup {
   std::function<std::vector<std::string>(const MoveFolder&)> move_engine = {};
   std::string date = {};  ///< the first day of virtual time, as "2027-01-15"; "": the default
   scenarios::PaceSpec pace = {};
-  bool generated_input = false;  ///< it has no end that a verdict would have to wait for
+  bool generated_input = false;             ///< it has no end that a verdict would have to wait for
+  Duration heartbeat = kOrdinaryHeartbeat;  ///< within which a node must notice that a connection has died silently
+  HostAccess host = {};
 
   void drop_other_headers(StoredRecord& result) const {
     std::erase_if(result.headers, [&](const auto& each) { return std::ranges::count(headers, each.name) == 0; });

@@ -71,8 +71,9 @@ Duration take_rewind_period() {
 
 Result<Bytes> result_of_harness(const Result<supervisor::Outcome>& outcome) {
   if (outcome) return take_sandbox_result();
-  return tl::unexpected(Error{ErrorCode::kInvalid, outcome.error().message,
-                              fmt::format("{} Test it without --deterministic.", kNoVerdict)});
+  return tl::unexpected(Error{
+      ErrorCode::kInvalid, outcome.error().message,
+      fmt::format("{} To test it in wall time, add `time: wall` to the scenario, or pass --wall-time.", kNoVerdict)});
 }
 
 Bytes supervise_world(const Sandbox& outer, const WorldOrder& order, const WorldWork& work) {

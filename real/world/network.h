@@ -3,8 +3,10 @@
 
 #include <functional>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
+#include <vector>
 
 #include "faults/link_rule.h"
 #include "wavetank/roster.h"
@@ -15,6 +17,32 @@ inline constexpr size_t kMostNodes = 250;
 
 /// By sender and receiver. A limit of 0 bits per second is a cut.
 using LinkLimits = std::map<std::pair<NodeId, NodeId>, faults::LinkLimit>;
+
+/// Identifies one end of a TCP connection within its node.
+struct PortPair {
+  uint16_t own = 0;
+  uint16_t peer = 0;
+
+  PortPair reversed() const { return {peer, own}; }
+  friend auto operator<=>(const PortPair&, const PortPair&) = default;
+};
+
+struct TcpEnd {
+  bool established = false;                     ///< false: one of the two ends has begun to close it
+  std::optional<Duration> next_keepalive = {};  ///< none: it sends no probes, or it retransmits
+};
+using TcpEnds = std::map<PortPair, TcpEnd>;
+
+/// The packets that one socket loses.
+struct SocketCut {
+  bool incoming = false;
+  bool outgoing = false;
+
+  bool any() const { return incoming || outgoing; }
+  friend bool operator==(const SocketCut&, const SocketCut&) = default;
+};
+
+inline constexpr const char* kEveryAddress = "0.0.0.0";
 
 /// An operation that the system refuses abandons the run.
 class Network {
@@ -44,6 +72,21 @@ class Network {
   virtual bool is_connected(NodeId from, NodeId to) const = 0;
   /// The ports on which other nodes can reach a server of this one.
   virtual std::set<uint16_t> listening_ports(NodeId node) const = 0;
+
+  /// The node's connections in any state. Nothing if this network cannot tell.
+  virtual std::optional<TcpEnds> connections(NodeId /*node*/) const { return std::nullopt; }
+  /// The rest of the timeout of a call that waits only for this connection. Nothing if none is known.
+  virtual std::optional<Duration> remaining_timeout(NodeId /*node*/, PortPair /*ports*/) const { return std::nullopt; }
+  /// Removes the connections of a node whose links are cut, as a power failure does. False if the system has kept one
+  /// that leads to another node and is not `relayed`.
+  virtual bool forget_connections(NodeId /*node*/, const std::set<PortPair>& /*relayed*/) { return true; }
+
+  // The relay's sockets may have other addresses than the nodes that they stand for, so limit() does not reach them.
+  virtual void cut_socket(int /*descriptor*/, SocketCut /*cut*/) const {}
+  /// Closing the socket will send no packet.
+  virtual void silence_socket(int /*descriptor*/) const {}
+  /// Replaces the addresses whose handshakes the listener does not answer.
+  virtual void ignore_clients(int /*descriptor*/, const std::vector<std::string>& /*addresses*/) const {}
 
   /// Sockets, threads and processes that `action` creates belong to `node`.
   virtual void within(NodeId node, const std::function<void()>& action) const = 0;

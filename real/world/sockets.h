@@ -5,7 +5,9 @@
 #include <memory>
 #include <string>
 #include <string_view>
+#include <vector>
 
+#include "real/world/network.h"
 #include "wavetank/result.h"
 #include "wavetank/roster.h"
 
@@ -31,6 +33,16 @@ class Socket {
   virtual void end_writing() = 0;
   /// Breaks the connection, and completes the pending operations.
   virtual void reset() = 0;
+
+  // The defaults suit a network without packets.
+  /// Whether a read or a write has found the connection reset by its peer, or timed out.
+  virtual bool is_broken() const { return false; }
+  /// Calls `closed` once no byte can pass in either direction, unless the socket is reset or destroyed before.
+  virtual void when_closed(std::function<void()> /*closed*/) {}  // NOLINT(performance-unnecessary-value-param)
+  virtual void cut(SocketCut /*cut*/) {}
+  /// As reset(), but the peer learns of it only in reply to its next packet.
+  virtual void forget() { reset(); }
+  virtual PortPair ports() const { return {}; }
 };
 using SocketPointer = std::shared_ptr<Socket>;
 
@@ -38,6 +50,8 @@ using SocketPointer = std::shared_ptr<Socket>;
 class Listener {
  public:
   virtual ~Listener() = default;
+  /// As Network::ignore_clients().
+  virtual void ignore(const std::vector<std::string>& /*addresses*/) {}
 };
 
 class Sockets {

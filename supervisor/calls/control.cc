@@ -66,6 +66,46 @@ void pass_answer(Kernel& kernel, pid_t tid, int error) {
       }
 }
 
+void note_mapped_files(Kernel& kernel, Machine& machine) {
+  for (const auto& [pid, process] : kernel.processes) {
+    if (process->machine != &machine) continue;
+    for (const Mapping& each : mapped_files(pid))
+      if (each.writable && is_on_disk(each.path) && machine.used.emplace(DiskNotice::kMaps, 0, 0).second)
+        notify(kernel, machine, {.kind = DiskNotice::kMaps}, each.path);
+  }
+}
+
+/// 0s if no call with a timeout waits for that connection alone.
+Duration timeout_on_connection(const Call& call, uint32_t node) {
+  const Kernel& kernel = call.kernel;
+  for (const auto& [pid, process] : kernel.processes)
+    for (const Thread* thread : process->threads) {
+      struct stat file {};
+      if (!thread->waiting || thread->call.deadline == Time::never() || thread->copies.size() != 1 ||
+          ::fstat(thread->copies.front().number(), &file) != 0 || !S_ISSOCK(file.st_mode) ||
+          !kernel.sockets.contains(file.st_ino))
+        continue;
+      const Socket& socket = *kernel.sockets.at(file.st_ino);
+      if (socket.node == node && socket.local.port == call.integer(1) && socket.remote.port == call.integer(2))
+        return std::max(thread->call.deadline - call.now(), 0_s);
+    }
+  return 0_s;
+}
+
+void control_socket(const Call& call, Control order) {
+  Socket* const socket = call.socket_of(call.open(call.integer(1)));
+  CHECK(socket != nullptr, "the harness names one of its TCP sockets");
+  if (order == Control::kForgetSocket) {
+    call.kernel.tcp.forget(*socket);
+  } else if (order == Control::kIgnoreClients) {
+    socket->ignored_clients.resize(call.args[3]);
+    call.thread.read(call.args[2], socket->ignored_clients.data(), call.args[3] * sizeof(uint32_t));
+  } else if (socket->state != Socket::State::kClosed) {
+    socket->drops_incoming = call.integer(2) != 0;
+    socket->drops_outgoing = call.integer(3) != 0;
+  }
+}
+
 }  // namespace
 
 bool notify(Kernel& kernel, const Machine& machine, DiskNotice notice, std::string_view path) {
@@ -123,6 +163,16 @@ Next on_control(const Call& call) {
       break;
     case Control::kSkewClock:
       set_skew(kernel, machine, Duration{static_cast<int64_t>(call.args[1])});
+      break;
+    case Control::kCutSocket:
+    case Control::kForgetSocket:
+    case Control::kIgnoreClients:
+      control_socket(call, static_cast<Control>(call.args[0]));
+      break;
+    case Control::kRemainingTimeout:
+      return call.answer(timeout_on_connection(call, kernel.node_of(call.thread)).ns);
+    case Control::kNoteMappings:
+      note_mapped_files(kernel, machine);
       break;
     case Control::kBranch:
       break;

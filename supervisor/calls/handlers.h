@@ -80,6 +80,7 @@ struct Mapping {
   uint64_t from = 0;
   uint64_t to = 0;
   std::string path;
+  bool writable = false;
 };
 /// The shared ones in kRunFolder.
 std::vector<Mapping> mapped_files(pid_t pid);

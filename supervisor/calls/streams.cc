@@ -188,7 +188,7 @@ Next on_read(const Call& call) {
   if (int unread = 0; socket != nullptr && socket->state == Socket::State::kClosed &&
                       call.thread.call.transferred == 0 && ::ioctl(file.number(), FIONREAD, &unread) == 0 &&
                       unread == 0)
-    return call.answer(-take_error(*socket, file));
+    return call.answer(socket->fin_received && socket->error == ETIMEDOUT ? 0 : -take_error(*socket, file));
   if ((message_flags(call) & (MSG_WAITALL | MSG_PEEK)) == MSG_WAITALL && is_byte_stream(file))
     return transfer_all(call, file, POLLIN);
   const Readiness state = readiness(call, file, POLLIN);

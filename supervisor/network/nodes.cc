@@ -159,8 +159,11 @@ std::string Nodes::table(uint32_t node, int family) const {
                       : each.fin_received                ? TCP_CLOSE_WAIT
                       : each.fin_queued                  ? TCP_FIN_WAIT1
                                                          : TCP_ESTABLISHED;
-    text += fmt::format("{:4}: {} {} {:02X} 00000000:00000000 00:00000000 00000000 0 0 0\n", each.id,
-                        table_entry(each.local, family), table_entry(each.remote, family), state);
+    constexpr Duration kClockTick = 10_ms;
+    const bool probes = each.next_probe != Time::never() && each.next_probe > timeline_.now();
+    text += fmt::format("{:4}: {} {} {:02X} 00000000:00000000 {}:{:08X} 00000000 0 0 0\n", each.id,
+                        table_entry(each.local, family), table_entry(each.remote, family), state, probes ? "02" : "00",
+                        probes ? (each.next_probe - timeline_.now()) / kClockTick : 0);
   }
   return text;
 }

@@ -43,6 +43,11 @@ struct Socket {
   Time holds_port_until = Time::never();  ///< of an accepted connection, which ends with TIME_WAIT if it closes first
   std::vector<Socket*> unaccepted;        ///< of a listener, oldest first
 
+  // The harness sets these; see control.h.
+  bool drops_incoming = false;
+  bool drops_outgoing = false;
+  std::vector<uint32_t> ignored_clients;
+
   io::Descriptor wire;
   Socket* peer = nullptr;
   uint32_t step_name = 0;
@@ -54,12 +59,14 @@ struct Socket {
   bool fin_sent = false;
   bool closed_first = false;  ///< its FIN preceded the peer's
   bool retransmitting = false;
-  Time last_arrival;  ///< of what it has sent
+  bool backs_off = false;  ///< a retransmission has gone unanswered
+  Time last_arrival;       ///< of what it has sent
 
   std::string received;  ///< for which the wire has no room yet
   bool fin_received = false;
   Time last_heard;
   uint32_t keepalive_generation = 0;
+  Time next_probe = Time::never();
 
   /// Linux's default if the program has not set it.
   int option(int level, int name) const;

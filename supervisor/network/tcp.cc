@@ -63,16 +63,22 @@ void Tcp::set_receive_buffer(Socket& socket, int size) {
   if (size > 0 && socket.wire) ::setsockopt(socket.wire.number(), SOL_SOCKET, SO_SNDBUF, &half, sizeof half);
 }
 
-bool Tcp::passes(Endpoint from, Endpoint to) { return links_[{from.address, to.address}].bits_per_second != 0; }
+bool Tcp::is_open(Endpoint from, Endpoint to) { return links_[{from.address, to.address}].bits_per_second != 0; }
+
+bool Tcp::reaches_peer(const Socket& socket) {
+  return is_open(socket.local, socket.remote) && !socket.drops_outgoing &&
+         (socket.peer == nullptr || !socket.peer->drops_incoming);
+}
 
 bool Tcp::has_round_trip(const Socket& socket) {
-  return passes(socket.local, socket.remote) && passes(socket.remote, socket.local);
+  return reaches_peer(socket) &&
+         (socket.peer != nullptr ? reaches_peer(*socket.peer) : is_open(socket.remote, socket.local));
 }
 
 /// The packets of one socket arrive in order.
 void Tcp::send_packet(Socket& from, size_t size, std::function<void()> arrive) {
+  if (!reaches_peer(from)) return;
   Link& link = links_[{from.local.address, from.remote.address}];
-  if (link.bits_per_second == 0) return;
   link.free_at = std::max(link.free_at, timeline_.now()) +
                  Duration{static_cast<int64_t>(size * 8'000'000'000 / link.bits_per_second)};
   const Duration latency = nodes_.route(from.node, from.remote.address) == from.node ? draw(random_, 10_us, 50_us)
@@ -121,6 +127,8 @@ void Tcp::receive_syn(Socket& client, int retries) {
   if (!has_round_trip(client)) return retry_syn(client, retries);
   Socket* const listener = nodes_.listener(*nodes_.route(client.node, client.remote.address), client.remote);
   if (listener == nullptr) return close(client, ECONNREFUSED);
+  const auto is_client = [&](uint32_t address) { return address == INADDR_ANY || address == client.local.address; };
+  if (std::ranges::any_of(listener->ignored_clients, is_client)) return retry_syn(client, retries);
   io::Descriptor wire = wires_.dial(listener->id);
   if (!wire) return errno == EAGAIN ? retry_syn(client, retries) : close(client, ECONNREFUSED);
   Socket& server = nodes_.accept(*listener, client);
@@ -180,14 +188,14 @@ void Tcp::read_wire(Socket& socket) {
   if (aborted) reset(socket);
 }
 
-/// Without acknowledgements, only one window of data arrives. A slow link gets one window at a time, so that the rest
-/// is sent quickly once the limit ends.
+/// Without acknowledgements, only one window of data arrives, and nothing new after the first timeout. A slow link gets
+/// one window at a time, so that the rest is sent quickly once the limit ends.
 void Tcp::transmit(Socket& socket) {
   if (socket.state != State::kEstablished || (socket.unsent.empty() && socket.fin_sent == socket.fin_queued)) return;
   const bool limited = links_[{socket.local.address, socket.remote.address}].bits_per_second != kUnlimited;
   if (!has_round_trip(socket) && !std::exchange(socket.retransmitting, true))
     retransmit(socket, timeline_.now(), kFirstBackoff);
-  if (!passes(socket.local, socket.remote) || (limited && socket.in_flight != 0)) return;
+  if (!reaches_peer(socket) || socket.backs_off || (limited && socket.in_flight != 0)) return;
   std::string data =
       socket.unsent.substr(0, limited || socket.retransmitting ? kInitialWindow - socket.unacknowledged : kSendWindow);
   const size_t size = data.size();
@@ -224,7 +232,9 @@ void Tcp::retransmit(Socket& socket, Time since, Duration backoff) {
     if (socket.state != State::kEstablished) return;
     if (timeline_.now() >= (socket.wire ? limit : std::min(limit, since + kOrphanLimit)))
       return close(socket, ETIMEDOUT);
-    if (!has_round_trip(socket)) return retransmit(socket, since, std::min(backoff * 2, kLongestBackoff));
+    if (reaches_peer(socket)) socket.peer->last_heard = timeline_.now();
+    socket.backs_off = !has_round_trip(socket);
+    if (socket.backs_off) return retransmit(socket, since, std::min(backoff * 2, kLongestBackoff));
     socket.retransmitting = false;
     socket.unacknowledged = 0;
     socket.peer->state == State::kClosed ? reset(*socket.peer) : transmit(socket);
@@ -257,13 +267,17 @@ void Tcp::write_wire(Socket& socket) {
   if (socket.received.empty() && socket.fin_received) ::shutdown(socket.wire.number(), SHUT_WR);
 }
 
-void Tcp::restart_keepalive(Socket& socket) { probe(socket, ++socket.keepalive_generation, 0); }
+void Tcp::restart_keepalive(Socket& socket) {
+  socket.next_probe = Time::never();
+  probe(socket, ++socket.keepalive_generation, 0);
+}
 
 void Tcp::probe(Socket& socket, uint32_t generation, int unanswered) {
   if (socket.state != State::kEstablished || !socket.wire || generation != socket.keepalive_generation ||
       socket.option(SOL_SOCKET, SO_KEEPALIVE) == 0)
     return;
   const auto again = [&](Duration delay, int count) {
+    socket.next_probe = timeline_.now() + delay;
     timeline_.after(delay, [this, &socket, generation, count] { probe(socket, generation, count); });
   };
   const Duration idle = socket.option(IPPROTO_TCP, TCP_KEEPIDLE) * 1_s;
@@ -271,7 +285,7 @@ void Tcp::probe(Socket& socket, uint32_t generation, int unanswered) {
   if (silence < idle) return again(idle - silence, 0);
   if (user_timeout(socket) != 0_s ? unanswered > 0 && silence >= user_timeout(socket)
                                   : unanswered >= socket.option(IPPROTO_TCP, TCP_KEEPCNT))
-    return close(socket, ETIMEDOUT);
+    return reset(socket, ETIMEDOUT);
   if (!has_round_trip(socket)) return again(socket.option(IPPROTO_TCP, TCP_KEEPINTVL) * 1_s, unanswered + 1);
   if (socket.peer->state == State::kClosed) return reset(*socket.peer);
   socket.last_heard = timeline_.now();
@@ -279,18 +293,20 @@ void Tcp::probe(Socket& socket, uint32_t generation, int unanswered) {
 }
 
 /// A reset is not retransmitted. A peer that misses it gets another one in reply to its next packet.
-void Tcp::reset(Socket& socket) {
-  close(socket, 0);
+void Tcp::reset(Socket& socket, int error) {
   send_packet(socket, 0, [this, peer = socket.peer] { close(*peer, peer->fin_received ? 0 : ECONNRESET); });
+  close(socket, error);
 }
 
 void Tcp::close(Socket& socket, int error) {
   if (std::exchange(socket.state, State::kClosed) == State::kClosed) return;
   // Discarded data must not look like the end of the stream.
   socket.error = error == 0 && !socket.received.empty() ? ECONNRESET : error;
+  socket.fin_received &= socket.error != ETIMEDOUT || socket.received.empty();
   socket.holds_port_until = timeline_.now();
   // A sender behind the full window learns of the end from its next window probe.
   if (!socket.received.empty()) timeline_.after(kFirstBackoff, [this, peer = socket.peer] { read_wire(*peer); });
+  socket.drops_incoming = socket.drops_outgoing = false;
   socket.wire = io::Descriptor();
   socket.unsent = socket.received = {};
   active_ = true;

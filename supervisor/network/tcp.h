@@ -1,6 +1,7 @@
 // Tcp: carries data between virtual sockets, with seeded latency and Linux's default timers (see tcp(7)).
 #pragma once
 
+#include <cerrno>
 #include <functional>
 #include <map>
 #include <utility>
@@ -22,6 +23,8 @@ class Tcp {
   void limit(uint32_t from, uint32_t to, uint64_t bits_per_second);
   /// Closes the node's connections to other nodes without a packet. A peer is reset when it next gets through.
   void forget_connections(uint32_t node);
+  /// Does that for one socket.
+  void forget(Socket& socket) { close(socket, ECONNRESET); }
 
   /// Starts the handshake; the program's socket becomes writable when that ends. Returns 0 or a value of errno.
   int connect(Socket& socket, int descriptor, Endpoint remote);
@@ -41,7 +44,8 @@ class Tcp {
     Time free_at;
   };
 
-  bool passes(Endpoint from, Endpoint to);
+  bool is_open(Endpoint from, Endpoint to);
+  bool reaches_peer(const Socket& socket);
   bool has_round_trip(const Socket& socket);
   void send_packet(Socket& from, size_t size, std::function<void()> arrive);
   void open(Socket& socket, io::Descriptor wire);
@@ -56,7 +60,7 @@ class Tcp {
   void retransmit(Socket& socket, Time since, Duration backoff);
   void receive(Socket& socket, const std::string& data, bool fin);
   void probe(Socket& socket, uint32_t generation, int unanswered);
-  void reset(Socket& socket);
+  void reset(Socket& socket, int error = 0);
   void close(Socket& socket, int error);
 
   Timeline& timeline_;

@@ -7,7 +7,7 @@ from typing import Any
 
 Fault = dict[str, Any]
 
-REAL_ONLY = {"deploy", "hold", "rescale"}
+REAL_ONLY = {"bad_record", "deploy", "forget_connections", "hold", "rescale"}
 # Kinds that only some systems simulate.
 SYSTEMS_OF = {"kill_child": ("celery",), "reject": ("kafka-consumer", "kafka-streams")}
 # The fault-free run has these too. Celery has none of them.

@@ -1,0 +1,107 @@
+// An idle connection of a pool stays half open too, so an open socket alone proves nothing.
+#include "real/cause/half_open.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "real/cause/known_patterns.h"
+#include "real/cause/story.h"
+
+namespace wavetank::real {
+namespace {
+
+/// A shorter rest belongs to a loop that polls, because the program has already been silent for minutes.
+constexpr Duration kShortestRemainingTimeout = 10_s;
+
+/// Null if the node has sent a request to a server of that role after the connection's death, or never.
+const Exchange* last_call_before(const Record& record, const HalfOpenConnection& connection) {
+  const std::vector<RecordedNode>& nodes = record.header.nodes;
+  const auto last = std::find_if(record.exchanges.rbegin(), record.exchanges.rend(), [&](const Exchange& each) {
+    return !each.reply && each.client == connection.node && each.server < nodes.size() &&
+           nodes[each.server].role == nodes[connection.peer].role;
+  });
+  return last != record.exchanges.rend() && last->at <= connection.since ? &*last : nullptr;
+}
+
+std::string end_of_wait_sentence(const Record& record, const HalfOpenConnection& connection) {
+  const bool times_out =
+      connection.timeout != Time::never() && connection.timeout > record.ending.ended + kShortestRemainingTimeout;
+  if (times_out && connection.timeout <= connection.keepalive)
+    return fmt::format("The timeout of its call would end that wait {} after the connection died.",
+                       for_people(connection.timeout - connection.since));
+  if (connection.keepalive != Time::never())
+    return fmt::format("The socket's keepalive would send its next probe about {} after the connection died.",
+                       for_people(connection.keepalive - connection.since));
+  return record.header.digest.empty()
+             ? "The socket has no keepalive; only virtual time shows a longer timeout of a call."
+             : "The socket has no keepalive, and no call waits for it with a timeout.";
+}
+
+bool may_wait_behind(const DamagedResult& result) {
+  return result.kind == DamagedResult::Kind::kLost || result.kind == DamagedResult::Kind::kTooLow;
+}
+
+scenarios::FailureCause cause_of_hang(const Calls& calls, const HalfOpenConnection& connection, const Exchange& last) {
+  const Record& record = calls.record();
+  const std::string node = calls.name(connection.node);
+  const std::string peer = calls.name(connection.peer);
+  return Story(calls, {})
+      .add_text(fmt::format(
+          "The connection of {0} to {1} died without a packet at {2}. {0} still had it open {3} later, and had sent "
+          "no request to {4} since {5}. {6}",
+          node, peer, to_string(connection.since, 2), for_people(record.ending.ended - connection.since),
+          record.header.nodes[connection.peer].role, to_string(last.at, 2), end_of_wait_sentence(record, connection)))
+      .note(last.at, connection.node, "sends its last request to " + peer)
+      .note(connection.since, connection.node, "its connection to " + peer + " dies silently", true)
+      .about(connection.node)
+      .as(kHalfOpenConnection);
+}
+
+}  // namespace
+
+void explain_half_open(const Calls& calls, const std::vector<DamagedResult>& damaged,
+                       std::vector<scenarios::FailureCause>& causes) {
+  const Record& record = calls.record();
+  std::optional<scenarios::FailureCause> hang;
+  std::string held_by_server;
+  for (const HalfOpenConnection& connection : record.header.half_open) {
+    if (connection.closed != Time::never()) continue;
+    const Exchange* const last = last_call_before(record, connection);
+    const bool has_work = !record.input.empty() && record.input.back().sent > connection.since;
+    if (!hang && has_work && last != nullptr && record.header.nodes[connection.node].is_program())
+      hang = cause_of_hang(calls, connection, *last);
+    if (held_by_server.empty() && record.header.nodes[connection.node].kind() == NodeKind::kService)
+      held_by_server = fmt::format(
+          " {} still had a dead connection of {} open, and with it any lock of that session. {}",
+          calls.name(connection.node), calls.name(connection.peer), end_of_wait_sentence(record, connection));
+  }
+  const bool only_losses = std::ranges::all_of(damaged, may_wait_behind);
+  std::optional<size_t> merged;
+  for (size_t i = 0; i < causes.size(); ++i) {
+    scenarios::FailureCause& cause = causes[i];
+    const bool is_stall = std::ranges::count(cause.checks, "convergence") != 0;
+    if (!is_stall && !only_losses) continue;
+    const bool is_unexplained = cause.pattern == kUnknownCause.name || cause.pattern == kUndeliveredAfterRestart.name;
+    if (!hang || !(is_unexplained || is_stall)) {
+      if (cause.pattern == kUnknownCause.name) cause.story += held_by_server;
+      continue;
+    }
+    scenarios::FailureCause named = *hang;
+    named.results = cause.results;
+    named.checks = cause.checks;
+    named.first_error = cause.first_error;
+    if (!merged) {
+      merged = i;
+      cause = std::move(named);
+      continue;
+    }
+    scenarios::FailureCause& first = causes[*merged];
+    first.results += named.results;
+    for (const std::string& check : named.checks)
+      if (std::ranges::count(first.checks, check) == 0) first.checks.push_back(check);
+    causes.erase(causes.begin() + static_cast<ptrdiff_t>(i--));
+  }
+}
+
+}  // namespace wavetank::real
