@@ -48,9 +48,12 @@
 #include "scenarios/suite/verdict.h"
 #include "scenarios/text/reader.h"
 #include "scenarios/text/real_section.h"
+#include "wavetank/hash.h"
 
 namespace wavetank::cli {
 namespace {
+
+constexpr std::string_view kFilesRead = " files read";
 
 constexpr Duration kRealShrinkBudget = 600_s;
 
@@ -125,7 +128,8 @@ std::optional<real::KafkaInstallation> check_machine(const RealRequest& request,
   if (request.deterministic && missing.empty())
     if (const Result<void> possible = real::check_virtual_time(); !possible)
       missing.push_back(
-          {ErrorCode::kInvalid, possible.error().message, "This machine can test only without --deterministic."});
+          {ErrorCode::kInvalid, possible.error().message,
+           "This machine can test only in wall time: add `time: wall` to the scenario, or pass --wall-time."});
   for (const Error& error : missing) real_failure(error);
   if (!missing.empty()) return std::nullopt;
   kafka->java = *java;
@@ -294,6 +298,9 @@ scenarios::RunResult RealRuns::run_one(const scenarios::Scenario& scenario, uint
                          scenarios::is_failure(result, scenario.expect.violated)))
     if (const Result<void> written = spool_.add(spool_key(result), *outcome.record); !written)
       result.caveats.push_back("The record was not kept: " + written.error().message);
+  // A test with a kept reference makes only the first run. run() takes this fact away again.
+  if (batch.preparatory && seed == 1 && result.real && options.deterministic && !request_.real.resume.empty())
+    result.real->host.push_back(fmt::format("{:x}{}", real::hash_of_files_read(outcome.trace.host_files), kFilesRead));
   if (result.real && !failed_to_start(result) && batch.origin.empty() && real::application_of(scenario) == nullptr &&
       !options.deterministic)
     result.real->prediction = real::model_jobs().predict(scenario, result, options);
@@ -341,6 +348,11 @@ scenarios::SuiteResult RealRuns::run(const RealBatch& batch) {
   scenarios::SuiteObserver silent;
   const auto run = [&](const scenarios::Scenario& scenario, uint64_t seed) { return run_one(scenario, seed, batch); };
   scenarios::SuiteResult suite = scenarios::run_suite(batch.scenarios, suite_options(batch), run, silent);
+  for (scenarios::RunResult& result : suite.runs)
+    if (result.real && !result.real->host.empty() && result.real->host.back().ends_with(kFilesRead)) {
+      files_read_.insert(result.real->host.back());
+      result.real->host.pop_back();
+    }
   if (batch.is_control) return suite;
   if (request_.command == Command::kReplay && !batch.preparatory && !suite.runs.empty())
     if (const Result<real::Record> record = record_of(suite.runs.front()))
@@ -365,6 +377,12 @@ scenarios::SuiteResult RealRuns::run(const RealBatch& batch) {
   });
   if (request_.shrink.wanted && !batch.preparatory && !suite.interrupted) shrink(batch, suite);
   return suite;
+}
+
+uint64_t RealRuns::files_read() const {
+  uint64_t sum = 0;
+  for (const std::string& fact : files_read_) sum += hash_name(fact);
+  return sum;
 }
 
 void RealRuns::note_budget(scenarios::SuiteResult& suite) {

@@ -4,6 +4,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -90,6 +91,9 @@ class RealRuns {
   /// `scenario` must outlive the experiment, which is valid until the next use_learning().
   std::unique_ptr<real::Experiment> experiment(const scenarios::Scenario& scenario) const;
 
+  /// With --resume: changes with the files that the fault-free runs in virtual time have read. Otherwise 0.
+  uint64_t files_read() const;
+
  private:
   RealRuns(const Request& request, std::vector<std::string> settings);
   scenarios::SuiteOptions suite_options(const RealBatch& batch) const;
@@ -117,6 +121,7 @@ class RealRuns {
   Time began_;
   Time test_began_;
   std::string remark_;
+  std::set<std::string> files_read_;  // hashes
   bool written_ = true;
 };
 

@@ -95,6 +95,9 @@ Result<real::SearchResult> resume_search(const Request& request, const real::Sea
   if (const real::ApplicationSpec* const spec = real::application_of(subject.scenario);
       spec != nullptr && spec->previous_scenario)
     fingerprint += "/" + real::fingerprint_of(*runs.experiment(real::as_previous(subject.scenario)));
+  if (runs.files_read() != 0) fingerprint += fmt::format("/{:x}", runs.files_read());
+  // The final write reports an error.
+  settings.note_pass = [&](const std::string& fault) { std::ignore = progress->add_pass(fingerprint, fault); };
   settings.earlier = progress->faults_of(fingerprint);
   if (settings.earlier.empty())
     print_progress(request.real.resume +

@@ -14,6 +14,8 @@
 #include "env/text.h"
 #include "program/tester/real_runs.h"
 #include "real/application/without_kafka.h"
+#include "real/flink/job.h"
+#include "real/run/real_keys.h"
 #include "real/services/recipe_installation.h"
 
 namespace wavetank::cli {
@@ -24,6 +26,14 @@ int refuse_recipe(const std::vector<scenarios::Problem>& problems) {
     return real_failure({ErrorCode::kInvalid, problems.front().message, problems.front().hint});
   complain(LoadedScenarios{.problems = problems});
   return kUsageError;
+}
+
+bool has_its_flink(const scenarios::Scenario& scenario) {
+  const real::ApplicationSpec* const spec = real::application_of(scenario);
+  if (spec == nullptr || !spec->flink.given()) return true;
+  const Result<real::FlinkRuntimeFiles> found = real::find_flink_for(spec->flink, spec->directory);
+  if (!found) real_failure(found.error());
+  return found.has_value();
 }
 
 }  // namespace
@@ -46,9 +56,12 @@ int check_for_scenarios(Request request) {
   request.real.wanted = true;
   const Plan plan = make_plan(request);
   if (plan.exit_code != kHeld) return plan.exit_code;
+  request.real.deterministic |=
+      !request.real.wall_time && std::ranges::count(plan.scenarios, "virtual", real::time_key_of) != 0;
   bool complete = check_machine(request.real, std::ranges::any_of(plan.scenarios, real::needs_kafka)).has_value();
   for (const scenarios::Scenario& scenario : plan.scenarios)
-    complete &= !complain({.problems = experiment_of(scenario, {})->problems(request.real.isolated)});
+    complete &= !complain({.problems = experiment_of(scenario, {})->problems(request.real.isolated)}) &&
+                has_its_flink(scenario);
   if (!complete) return kUsageError;
   say(escape::terminal(fmt::format("This machine can test {}.", fmt::join(request.paths, ", "))) + "\n");
   return kHeld;

@@ -141,7 +141,8 @@ class ApplicationExperiment final : public Experiment {
                 .failure_timeout = kFurtherPatience,
                 .headers = recorded_headers(spec_),
                 .date = spec_.date,
-                .pace = spec_.pace};
+                .pace = spec_.pace,
+                .host = {spec_.inherit_env, spec_.host_sockets}};
     // Only results that name their input can be judged after a part of it.
     if (run_.origins.empty() || spec_.backlog) setup.pace = {};
     for (const InputSpec& input : spec_.inputs)
@@ -162,6 +163,9 @@ class ApplicationExperiment final : public Experiment {
       if (!service.has_process()) role.http = {service.status, service.reply};
       role.relayed = !role.http;
       apply_recipe(service, spec_.shared_directory(), setup);
+      for (const ServiceTimeout& timeout : timeouts_of_service(service))
+        if (timeout.value <= kLongestHeartbeat) setup.heartbeat = std::max(setup.heartbeat, timeout.value);
+      if (service.has_process()) setup.host.products.push_back(role.command.arguments);
     }
     add_programs(setup);
     engine_->add_to(setup);

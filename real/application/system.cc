@@ -8,6 +8,7 @@
 
 #include "env/check.h"
 #include "env/escape.h"
+#include "env/text.h"
 #include "faults/kafka_errors.h"
 #include "real/application/validation.h"
 #include "real/application/without_kafka.h"
@@ -90,6 +91,20 @@ scenarios::Place place_of_path(const Node* node, const std::vector<std::string>&
   return place;
 }
 
+constexpr std::string_view kKeysOfVersion = "time inherit_env host_sockets";
+
+/// Only kKeysOfVersion differ between the versions.
+ApplicationSpec defaults_in_version_of(const scenarios::Scenario& scenario, const ApplicationSpec& spec) {
+  ApplicationSpec defaults;
+  if (scenario.version < 2) return defaults;
+  const faults::RecoveryLimits& recovery = scenario.expect.recovery_time;
+  const bool limits_time = recovery.max || recovery.calm || spec.output_gap || spec.latency != faults::LatencyLimits{};
+  defaults.time = limits_time ? "wall" : "virtual";
+  defaults.inherit_env.clear();
+  defaults.host_sockets.clear();
+  return defaults;
+}
+
 class ApplicationSystem final : public System, public scenarios::SyntaxExtension, public scenarios::ReviewExtension {
  public:
   ApplicationSpec spec;
@@ -165,6 +180,10 @@ class ApplicationSystem final : public System, public scenarios::SyntaxExtension
               read_items(entry, known_failure_options(), spec.known_failures, reader)) ||
              (entry.key == "services" && read_items(entry, service_options(), spec.services, reader));
     });
+    const ApplicationSpec defaults = defaults_in_version_of(reading.scenario(), spec);
+    if (reading.find("time") == nullptr) spec.time = defaults.time;
+    if (reading.find("inherit_env") == nullptr) spec.inherit_env = defaults.inherit_env;
+    if (reading.find("host_sockets") == nullptr) spec.host_sockets = defaults.host_sockets;
     spec.directory = (reading.folder() / spec.directory / ".").lexically_normal();
     for (InputSpec& input : spec.inputs) input.file = (reading.folder() / input.file).lexically_normal();
     for_each_schema(spec, [&](const std::string& /*topic*/, std::string& path) {
@@ -202,9 +221,9 @@ class ApplicationSystem final : public System, public scenarios::SyntaxExtension
   }
 
   void adjust_defaults(scenarios::Scenario& /*defaults*/) const override {}
-  bool write(const Option& option, const scenarios::Scenario& /*scenario*/, const scenarios::Scenario& /*defaults*/,
+  bool write(const Option& option, const scenarios::Scenario& scenario, const scenarios::Scenario& /*defaults*/,
              scenarios::YamlWriter& writer) const override {
-    ApplicationSpec defaults;
+    const ApplicationSpec defaults = defaults_in_version_of(scenario, spec);
     ApplicationSpec written = spec;
     for_each_schema(written, [&](const std::string& /*topic*/, std::string& path) { path = writer.path_to(path); });
     if (option.name == "workers" || option.name == "setup") {
@@ -234,6 +253,8 @@ class ApplicationSystem final : public System, public scenarios::SyntaxExtension
           else if (!spec.deploy.migration.command.empty())
             writer.line(1, key.name + ": " + flow_map(*key.section, &spec.deploy.migration, &defaults.workers));
       });
+    } else if (is_among(option.name, kKeysOfVersion)) {
+      writer.option(0, *application_options().find(option.name), &spec, &defaults);
     } else if (option.name == "directory") {
       if (const std::string path = writer.path_to(spec.directory);
           std::filesystem::path(path).lexically_normal() != ".")

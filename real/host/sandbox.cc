@@ -43,12 +43,13 @@ int reply_file = -1;
   abandon(fmt::format("a real run needs unprivileged user namespaces, but {} failed: {}", step, std::strerror(errno)));
 }
 
-[[noreturn]] void be_init(const std::function<Bytes()>& work) {
+[[noreturn]] void be_init(const std::function<Bytes()>& work, const std::vector<std::string>& host_sockets) {
   ::prctl(PR_SET_PDEATHSIG, SIGKILL);
   if (::unshare(CLONE_NEWNS | CLONE_NEWNET | CLONE_NEWIPC) != 0) refuse_namespaces("creating a network namespace");
   if (::mount(nullptr, "/", nullptr, MS_REC | MS_PRIVATE, nullptr) != 0 ||
       ::mount("proc", "/proc", "proc", MS_NOSUID | MS_NODEV | MS_NOEXEC, nullptr) != 0)
     refuse_namespaces("mounting /proc");
+  cover_sockets(host_sockets);
   const pid_t worker = ::fork();
   require(worker >= 0, "start a process");
   if (worker == 0) exit_with_result_of(work);
@@ -91,13 +92,20 @@ void kill_descendants() {
   ::prctl(PR_SET_PDEATHSIG, SIGTERM);
   if (::getppid() != parent) ::raise(SIGTERM);
   ::setsid();
+  restrict_environment(options.host, isolated);
+  const std::vector<std::string> host_sockets = isolated ? forbidden_sockets(options.host) : std::vector<std::string>();
   if (isolated)
     enter_user_namespace(options.user_namespace);
   else
     ::prctl(PR_SET_CHILD_SUBREAPER, 1);
   const pid_t child = ::fork();
   require(child >= 0, "start a process");
-  if (child == 0) isolated ? be_init(work) : exit_with_result_of(work);
+  if (child == 0 && isolated) be_init(work, host_sockets);
+  if (child == 0)
+    exit_with_result_of([&] {
+      refuse_sockets_of_products(options.host);
+      return work();
+    });
   if (!wait_for_child(child, endings)) {
     ::kill(child, SIGKILL);
     ::waitpid(child, nullptr, 0);
@@ -162,7 +170,8 @@ void exit_with_result_of(const std::function<Bytes()>& work) {
   ::sigprocmask(SIG_SETMASK, &none, nullptr);
   const Result<Bytes> result = unless_abandoned(work);
   exit_with_reply(result ? SandboxReply{std::string(result->text())}
-                         : SandboxReply{"", result.error().message, result.error().hint});
+                         : SandboxReply{"", result.error().message,
+                                        result.error().hint + withheld_variable_hint(result.error().hint)});
 }
 
 Result<Bytes> take_sandbox_result() {

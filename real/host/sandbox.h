@@ -11,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+#include "real/host/host_access.h"
 #include "real/world/abandon.h"
 #include "wavetank/bytes.h"
 #include "wavetank/result.h"
@@ -33,6 +34,7 @@ struct SandboxOptions {
   const volatile std::sig_atomic_t* stop = nullptr;
   int user_namespace = -1;    ///< of another sandbox, which this one joins; -1: it gets its own
   int broker_namespace = -1;  ///< the network namespace of a broker that runs in that sandbox
+  HostAccess host = {};
 };
 
 /// Returns what `work` returns in a new sandbox. The sandbox ends with `work`, when `stop` is set, or when this process

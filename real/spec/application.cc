@@ -328,6 +328,14 @@ const OptionTable& application_options() {
        option("directory", &A::directory,
               "The working directory of the commands. The default is the scenario's folder.")
            .without_secrets(),
+       option("inherit_env", &A::inherit_env,
+              "The names of your variables that the programs get, besides search paths such as `PATH`. `*` is all but "
+              "those of a proxy. In version 2, the default is none.")
+           .without_secrets(),
+       option("host_sockets", &A::host_sockets,
+              "The paths of this machine's Unix sockets that the programs can reach. `*` is all but those of a product "
+              "that the scenario also starts. In version 2, the default is none.")
+           .without_secrets(),
        option("time", &A::time, scenarios::kTimeKeyText).one_of({"auto", "wall", "virtual"}),
        section("pace", &A::pace, scenarios::pace_options(), scenarios::kPaceKeyText),
        option("date", &A::date,

@@ -158,6 +158,8 @@ struct ApplicationSpec {
   bool bad_records = false;
   std::string previous = {};  ///< the reader resolves it against the scenario's folder
   DeploySpec deploy = {};
+  std::vector<std::string> inherit_env = {kWholeHost};
+  std::vector<std::string> host_sockets = {kWholeHost};
   // These are no keys. See versions.h.
   std::shared_ptr<const scenarios::Scenario> previous_scenario =
       {};                                                     ///< null without `previous`, or if it is unreadable

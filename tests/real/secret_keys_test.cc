@@ -22,11 +22,12 @@ TEST_F(SecretKeys, each_key_that_takes_text_says_whether_it_can_hold_one) {
 
 TEST_F(SecretKeys, one_that_is_planted_under_each_such_key_is_hidden) {
   scenarios::Scenario scenario(application_kind());
+  application_of(scenario)->directory = folder_;
   ApplicationSpec& spec = *application_of(scenario);
   SecretPlanter planter(folder_);
   planter.plant(application_options(), &spec);
   planter.plant(program_options(), &spec.programs.emplace_back(ProgramSpec{"api"}));
-  planter.plant(input_options(), &spec.inputs.emplace_back(InputSpec{"orders.v1"}));
+  planter.plant(input_options(), &spec.inputs.emplace_back(InputSpec{"orders.v1", "orders.jsonl"}));
   planter.plant(output_options(), &spec.outputs.emplace_back(OutputSpec{"bills"}));
   planter.plant(service_options(), &spec.services.emplace_back(ServiceSpec{"db"}));
   const auto can_hold_one = [](const scenarios::Field& field) { return field.secrets > SecretForm::kNone; };
@@ -37,6 +38,7 @@ TEST_F(SecretKeys, one_that_is_planted_under_each_such_key_is_hidden) {
 TEST_F(SecretKeys, a_variable_that_a_query_uses_is_hidden_in_the_descriptions_of_operators) {
   save("deployment.yaml", "env: [{name: PEPPER, value: planted-by-hand}]\n");
   scenarios::Scenario scenario(application_kind());
+  application_of(scenario)->directory = folder_;
   application_of(scenario)->flink.script = "job.sql";
   application_of(scenario)->flink.config = folder_ / "deployment.yaml";
   application_of(scenario)->flink.table_properties = {"totals:password=planted"};

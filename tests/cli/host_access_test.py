@@ -1,0 +1,109 @@
+#!/usr/bin/env python3
+"""What a test takes from its machine, and what `--resume` keeps. Usage: host_access_test.py BINARY CATALOGUE."""
+
+import os
+import re
+import signal
+import socket
+import subprocess
+import time
+
+from testing import IDLE, RealProcesses, main, shop
+
+PROBE = """
+import os, socket, sys, time
+for path in sys.argv[1:]:
+    print("probe", os.path.basename(path), "open" if socket.socket(socket.AF_UNIX).connect_ex(path) == 0 else "closed")
+print("probe variables", *(name for name in ("BUILD_NUMBER", "REGION", "http_proxy") if name in os.environ))
+began = time.monotonic()
+sum(range(5_000_000))  # takes no virtual time
+print("probe", "wall time" if time.monotonic() - began > 0.002 else "virtual time")
+sys.exit(1)
+"""
+VARIABLES = {"BUILD_NUMBER": "7", "REGION": "north", "http_proxy": "http://127.0.0.1:3128"}
+
+
+class HostAccess(RealProcesses):
+    """The sockets are this test's own. One has the name of MariaDB's."""
+
+    def setUp(self):
+        super().setUp()
+        for name in ("mysqld.sock", "agent.sock"):
+            listener = self.enterContext(socket.socket(socket.AF_UNIX))
+            listener.bind(str(self.folder / name))
+            listener.listen(64)
+
+    def refusal(self, scenario, *options):
+        done = subprocess.run(self.command_for(scenario, *options), cwd=self.folder, text=True,
+                              env=os.environ | VARIABLES, capture_output=True, check=False)
+        self.assertEqual(done.returncode, 2, done.stdout + done.stderr)
+        return done.stdout + done.stderr
+
+    def probed(self, **keys):
+        """What the probe has printed as the scenario's `setup`. It ends the test, whose error shows its log."""
+        scenario = shop(setup={"command": ["python3", "-S", "probe.py", "mysqld.sock", "agent.sock"]}, **keys)
+        scenario["services"]["db"] = {**IDLE, "command": [*IDLE["command"], "mariadbd"]}
+        (self.folder / "probe.py").write_text(PROBE)
+        return re.findall(r"(?m)^ +probe (.*)$", self.refusal(scenario))
+
+    def test_version_2_gets_no_socket_and_no_variable_and_runs_in_virtual_time(self):
+        self.assertEqual(self.probed(), ["mysqld.sock closed", "agent.sock closed", "variables", "virtual time"])
+
+    def test_version_2_gets_what_it_names(self):
+        lines = self.probed(host_sockets=[str(self.folder / "agent.sock")], inherit_env=["REGION"])
+        self.assertEqual(lines, ["mysqld.sock closed", "agent.sock open", "variables REGION", "virtual time"])
+
+    def test_an_error_that_names_a_withheld_variable_says_how_to_pass_it_on(self):
+        scenario = shop(setup={"command": ["sh", "-uc", "echo $REGION"]})
+        self.assertIn("does not pass on REGION", self.refusal(scenario))
+
+    def test_version_1_loses_only_the_sockets_of_its_own_products_and_the_proxy(self):
+        self.assertEqual(self.probed(version=1),
+                         ["mysqld.sock closed", "agent.sock open", "variables BUILD_NUMBER REGION", "wall time"])
+
+    def test_without_isolation_the_socket_of_an_own_product_prevents_the_test(self):
+        scenario = shop(time="wall", faults=[{"at": "1s", "pause": "ship", "for": "100ms"}])
+        scenario["services"] = {"db": {**IDLE, "command": [*IDLE["command"], "mariadbd"]}}
+        self.assertRegex(self.refusal(scenario, "--no-isolation"), "own server through .*mysqld.sock")
+
+    def test_a_limit_on_a_time_selects_wall_time(self):
+        self.assertEqual(self.probed(expect={"output_gap": "1min"})[-1], "wall time")
+
+
+class Resume(RealProcesses):
+    def setUp(self):
+        super().setUp()
+        self.progress = self.folder / "progress.txt"
+        self.progress.touch()
+        # The application is in a folder of its own, and reads a file beside that.
+        (self.folder / "app").mkdir()
+        (self.folder / "durable_queue_app.py").rename(self.folder / "app/durable_queue_app.py")
+        (self.folder / "rates.txt").write_text("7")
+        self.scenario = shop(directory="app", setup={"command": ["sh", "-c", 'cat "$(dirname "$PWD")/rates.txt"']})
+        self.options = "--quick", "-j1", "--resume", "progress.txt"
+
+    def kill_after_a_pass(self):
+        with subprocess.Popen(self.command_for(self.scenario, *self.options), cwd=self.folder,
+                              stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as search:
+            while search.poll() is None and " passed " not in self.progress.read_text():
+                time.sleep(0.01)
+            search.kill()
+        self.assertEqual(search.returncode, -signal.SIGKILL)
+
+    def faults_taken_over(self):
+        (search,) = self.results(0, self.scenario, *self.options, env={"BUILD_NUMBER": "8"})["real_searches"]
+        return sum(fault.get("reason") == "in an earlier search" for fault in search["faults"])
+
+    def test_a_killed_search_keeps_its_passes_also_with_other_line_ends(self):
+        self.kill_after_a_pass()
+        self.progress.write_bytes(self.progress.read_bytes().replace(b"\n", b"\r\n"))
+        self.assertGreater(self.faults_taken_over(), 0)
+
+    def test_an_edit_of_a_file_that_was_read_begins_anew(self):
+        self.kill_after_a_pass()
+        (self.folder / "rates.txt").write_text("19")
+        self.assertEqual(self.faults_taken_over(), 0)
+
+
+if __name__ == "__main__":
+    main()
