@@ -170,6 +170,29 @@ void check_restored_state(const ApplicationSpec& spec, const Record& record, sce
   run.findings.push_back(std::move(finding));
 }
 
+/// No offset shows what was acknowledged of input that came as requests. A new consumer name shows as a replay that
+/// begins with the first of them, which a late acknowledgement can cause too.
+bool replays_requests_from_start(const Calls& calls, const OutputJudgement& output) {
+  constexpr size_t kFirstInputs = 3;
+  const std::vector<InputEntry>& input = calls.record().input;
+  const auto is_repeated_request = [&](size_t index) { return input[index].request.has_value(); };
+  if (std::ranges::count_if(output.repeated, is_repeated_request) < std::ptrdiff_t{kFirstInputs}) return false;
+  if (!calls.of("OffsetFetch").empty()) return group_change_in(calls).has_value();
+  return *output.repeated.begin() < kFirstInputs;
+}
+
+void doubt_replay_of_requests(const Calls& calls, const OutputJudgement& output, scenarios::RunResult& run) {
+  const auto guarantee = std::ranges::find(run.findings, "at-least-once", &Finding::invariant);
+  if (guarantee == run.findings.end() || guarantee->verdict == Verdict::kViolated ||
+      !replays_requests_from_start(calls, output))
+    return;
+  guarantee->verdict = Verdict::kWaived;
+  guarantee->waivers.push_back(fmt::format(
+      "after the deploy, {} took effect again, as under a new consumer name, and no offset shows whether they had "
+      "been acknowledged. If that is harmless, set `expect: {{accept: [{}]}}`",
+      quantity(output.repeated.size(), "input record"), scenarios::kNeedlessReplay));
+}
+
 /// Unlike the check of any other run, it needs no topic whose results name their input.
 void check_replay_at_deploy(const Calls& calls, const OutputJudgement& output, scenarios::RunResult& run) {
   const std::string_view name = scenarios::kNeedlessReplay;
@@ -184,7 +207,7 @@ void check_replay_at_deploy(const Calls& calls, const OutputJudgement& output, s
                                               place_text(calls.record().input[index]),
                                               to_string(replay.commit->done(), 3), calls.name(replay.delivery->by.node),
                                               to_string(replay.delivery->done(), 3)));
-  if (finding.violations == 0) return;
+  if (finding.violations == 0) return doubt_replay_of_requests(calls, output, run);
   finding.summary =
       fmt::format("after the deploy, {} took effect again", quantity(finding.violations, "committed input record"));
   finding.advice = fmt::format("If that is harmless, set `expect: {{accept: [{}]}}`.", name);

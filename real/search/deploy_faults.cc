@@ -6,6 +6,7 @@
 
 #include "real/record/versions.h"
 #include "real/search/adapter.h"
+#include "real/search/trial_maker.h"
 #include "real/spec/versions.h"
 
 namespace wavetank::real {
@@ -45,9 +46,11 @@ class ProgramDeploys {
       roll(add(faults::kRolling, "the new version replaces one instance at a time", {first(faults::kRolling)},
                instances()));
     else
-      row_.exclude(faults::kRolling, "there is one instance, and no consumer group shows that a second may run");
+      row_.exclude(
+          faults::kRolling,
+          "it runs as one instance; give it `count: 2` if a deploy starts a second one, or list it in `deploy.skip`");
     add(faults::kKillStart, "all instances are killed, start in the new version, and are killed again",
-        {first(faults::kKillStart), second("kill-again", faults::kKillStart, "new")}, 2);
+        {kill_with_work_in_flight(), second("kill-again", faults::kKillStart, "new")}, 2);
     const char* const way = only_rolls_ ? faults::kRolling : faults::kStopStart;
     Trial& rollback = add(kRollback, "the new version is deployed, and then rolled back",
                           {first(way), second(kRollback, way, "previous")}, 2 * (only_rolls_ ? instances() : 1));
@@ -71,6 +74,15 @@ class ProgramDeploys {
     faults::DeployRequest request = request_;
     request.way = way;
     return deploy_fault(faults::kDeploy, {.at = subject_.backlog ? 0_s : kLead}, request);
+  }
+  /// A queue's consumer is idle between two messages, unlike a member of a group with its uncommitted offsets.
+  faults::Fault kill_with_work_in_flight() const {
+    faults::Fault kill = first(faults::kKillStart);
+    for (const Profile* program : profile_.each_program())
+      for (const Profile::Step& step : program->steps)
+        if (step.kind == Profile::Step::Kind::kDeliver && step.is_steady() && !step.parsed)
+          kill.trigger = Moment{step, true}.trigger();
+    return kill;
   }
   /// It waits for the first, so a search cannot shrink that one away.
   faults::Fault second(const char* id, const char* way, const char* to) const {
@@ -129,7 +141,7 @@ Trial& DeployRow::add(const char* way, std::string description, std::vector<faul
 }
 
 void DeployRow::exclude(const char* way, const std::string& reason) const {
-  table_.exclude({kDeployRow, way}, reason, false);
+  table_.exclude({kDeployRow, way}, reason, true);
 }
 
 void add_deploy_faults(const SearchSubject& subject, FaultTable& table) {
