@@ -33,9 +33,15 @@ BadRecordRule::Fate BadRecordRule::fate_of(const JudgedOutput& output, const Fie
   const OutputContract& contract = output.reference.contract;
   const std::optional<size_t> cause = contract.cause_of(fields, input_);
   const bool apart = is_apart(contract, fields);
-  // A result of the bad record can take the place of an aggregate, as in a ranking.
-  if (!cause)
-    return !apart ? Fate::kExcused : change == Change::kLost && has_unexpected_ ? Fate::kDoubtful : Fate::kJudged;
+  const bool has_total = std::ranges::any_of(
+      contract.computed, [](const auto& column) { return column.second.role != ColumnRole::kExact; });
+  if (!cause) {
+    if (!apart) return Fate::kExcused;
+    // A result of the bad record can take the place of an aggregate, as in a ranking.
+    if (change == Change::kLost) return has_unexpected_ ? Fate::kDoubtful : Fate::kJudged;
+    // A program may count the bad record under a default key, such as a usual currency, but only under one.
+    return change != Change::kLower && raised_groups_ == 1 && has_total ? Fate::kDoubtful : Fate::kJudged;
+  }
   // The result may hold a total over all records, or an offset, which the bad record has shifted.
   switch (change) {
     case Change::kLost:
@@ -47,8 +53,17 @@ BadRecordRule::Fate BadRecordRule::fate_of(const JudgedOutput& output, const Fie
     case Change::kOther:
       break;
   }
-  const auto may_be_total = [](const auto& column) { return column.second.role != ColumnRole::kExact; };
-  return std::ranges::any_of(contract.computed, may_be_total) ? Fate::kDoubtful : Fate::kJudged;
+  return has_total ? Fate::kDoubtful : Fate::kJudged;
+}
+
+size_t BadRecordRule::raised_groups(const OutputContract& contract, const OutputComparison& found) const {
+  std::set<std::string> keys;
+  for (const Differences* kind :
+       {&found.higher, &found.shifted, &found.renumbered, &found.outweighed, &found.as_updates, &found.superseded,
+        &found.regrouped, &found.changed, &found.impossible, &found.duplicated})
+    for (const ResultDifference& each : *kind)
+      if (!contract.cause_of(each.fields, input_)) keys.insert(fields_text(contract.identity_of(each.fields)));
+  return keys.size();
 }
 
 template <class FateOf>
@@ -82,6 +97,7 @@ bool BadRecordRule::excuse(const JudgedOutput& output, OutputComparison& found) 
     return cause_of(each) == SIZE_MAX || bases_.contains(cause_of(each));
   };
   has_unexpected_ = !found.unexpected.empty();
+  raised_groups_ = raised_groups(output.reference.contract, found);
   with_other_results_.clear();
   for (const ResultDifference& each : found.unexpected)
     if (!std::ranges::any_of(each.fields, [&](const auto& field) {

@@ -1,6 +1,6 @@
 """Takes orders by HTTP, and writes a result for each in batches. Usage: bad_record_app.py ON_ERROR RESULT.
 
-ON_ERROR is `skip`, `skip-batch`, `use` or `halt`. RESULT is `copy`, `by-customer` or `total`.
+ON_ERROR is `skip`, `skip-batch`, `use`, `use-default` or `halt`. RESULT is `copy`, `by-customer` or `total`.
 """
 
 import json
@@ -36,8 +36,8 @@ def orders_in(batch):
                 sys.exit("ERROR a malformed order")
             if ON_ERROR == "skip-batch":
                 return []
-            if ON_ERROR == "use":
-                orders.append({"id": "unknown", "customer": "unknown"})
+            if ON_ERROR.startswith("use"):
+                orders.append({"id": "unknown", "customer": "ada" if ON_ERROR == "use-default" else "unknown"})
     return orders
 
 

@@ -62,6 +62,7 @@ class BadRecordsTest(unittest.TestCase):
 
     def test_an_aggregate_is_judged_only_if_the_bad_record_lacks_its_key(self):
         self.results(0, "use, by-customer", CUT_SHORT)
+        self.results(6, "use-default, by-customer", CUT_SHORT)
         self.results(1, "skip-batch, by-customer", CUT_SHORT)
         self.results(6, "use, total", CUT_SHORT)
         self.assertIn("no record behind the bad one", self.text)
@@ -79,7 +80,8 @@ class BadRecordsTest(unittest.TestCase):
         (self.folder / "shop.yaml").write_text(SCENARIO % "skip, copy")
         for fault, message in (("missing-field", "they need it"), ("{input: bills}", "cannot go to the input 'bills'"),
                                ("{damage: wrong-type, field: cents}", "it has customer, id")):
-            self.assertIn(message, self.wavetank(2, "test", "shop.yaml", f"--set=faults=[{{at: 1s, bad_record: {fault}}}]"))
+            plan = f"--set=faults=[{{at: 1s, bad_record: {fault}}}]"
+            self.assertIn(message, self.wavetank(2, "test", "shop.yaml", plan))
 
 
 if __name__ == "__main__":
