@@ -10,6 +10,7 @@
 #include "reports/objective.h"
 #include "reports/slowdown_text.h"
 #include "reports/words.h"
+#include "scenarios/coverage.h"
 
 namespace wavetank::reports {
 namespace {
@@ -39,8 +40,28 @@ SuiteVerdict verdict_for(int exit_code) {
   }
 }
 
+/// A search in wall time may repeat its failure in virtual time, so one run in wall time decides.
+std::string kind_of_time(const scenarios::SuiteResult& suite) {
+  std::string kind;
+  for (const scenarios::RunResult& run : suite.runs) {
+    const bool compares_versions = std::ranges::count(run.findings, "same-results", &Finding::invariant) != 0;
+    if (!run.real || scenarios::has_no_result(run.outcome) || compares_versions) continue;
+    if (!run.real->deterministic) return "in wall time";
+    kind = "in virtual time";
+  }
+  return kind;
+}
+
+std::string untried_remark(const scenarios::SuiteResult& suite) {
+  uint64_t cells = 0;
+  for (const scenarios::RealSearch& search : joined_searches(suite))
+    cells += static_cast<uint64_t>(std::ranges::count_if(search.cells, scenarios::is_untried));
+  return cells == 0 ? "" : ", with " + counted(cells, "cell") + " of the table untried";
+}
+
 std::string with_rest(std::string word, const SuiteVerdict& verdict) {
   if (!verdict.scope.empty()) word += " (" + verdict.scope + ")";
+  if (!verdict.basis.empty()) word += " " + verdict.basis;
   if (!verdict.but.empty()) word += ", " + verdict.but;
   return word;
 }
@@ -59,7 +80,9 @@ SuiteVerdict verdict_of(const Contents& contents) {
   const bool worse = contents.comparison != nullptr && contents.comparison->regressed > 0;
   if (worse && (verdict.exit_code == codes::kHeld || verdict.exit_code == codes::kInconclusive))
     return {"Worse than before", "bad", codes::kDifferent};
+  if (verdict.exit_code != codes::kUsageError) verdict.basis = kind_of_time(contents.suite);
   if (verdict.exit_code != codes::kHeld) return verdict;
+  verdict.basis += untried_remark(contents.suite);
   if (contents.comparison != nullptr && is_inconclusive(*contents.comparison)) return verdict_for(codes::kInconclusive);
   verdict.scope = scope_of_searches(contents.suite);
   if (verdict.scope.empty()) verdict.scope = slowdown_remark(contents.suite);

@@ -16,6 +16,7 @@ struct SuiteVerdict {
   /// "" : nothing.
   std::string but = {};
   std::string scope = {};  ///< to which a pass is limited: "quick: 25 of 160 faults"; "": none
+  std::string basis = {};  ///< of real runs: "in wall time, with 6 cells of the table untried"
 
   /// "PASSED", and what takes from it.
   std::string in_capitals() const;

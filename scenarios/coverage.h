@@ -14,6 +14,11 @@ inline constexpr std::string_view kBeyondTheSet = "it is beyond this set";
 /// The omission of a cell that another shard tries.
 inline constexpr std::string_view kInAnotherShard = "it is in another shard";
 
+/// The cell applies, but no search of this kind could give it a fault.
+inline bool is_untried(const CoverageCell& cell) {
+  return cell.applies && !cell.omission.empty() && cell.omission != kBeyondTheSet && cell.omission != kInAnotherShard;
+}
+
 inline bool is_shard(const RealSearch& search) {
   return std::ranges::count(search.cells, kInAnotherShard, &CoverageCell::omission) != 0;
 }

@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <set>
 
 #include "real/cause/account_parts.h"
 #include "real/cause/narrative.h"
@@ -268,6 +269,39 @@ const Handling& last_handling_of(const DamageCase& damage, const std::vector<Han
   return handlings.back();
 }
 
+/// The roles of the programs that call services while input flows, and never name an input there.
+std::set<std::string> programs_without_ids(const Record& record) {
+  std::set<std::string> calling;
+  std::set<std::string> naming;
+  for (const InputEntry& input : record.input)
+    if (input.request && input.request->server < record.header.nodes.size())
+      naming.insert(record.header.nodes[input.request->server].role);
+  for (const Exchange& each : record.exchanges) {
+    const RecordedNode& client = record.header.nodes[each.client];
+    if (!client.is_program() || each.at < Time{}) continue;
+    (each.api == kServiceApi && each.inputs.empty() ? calling : naming).insert(client.role);
+  }
+  std::erase_if(calling, [&](const std::string& role) { return naming.contains(role); });
+  return calling;
+}
+
+/// The last program that was seen with the input may have passed it on, so it is not to blame.
+Account account_of_unseen_loss(const DamageCase& damage, const std::set<std::string>& programs) {
+  const Surroundings& around = damage.around();
+  const InputEntry& input = around.record().input[damage.input()];
+  const std::string name = place_text(input);
+  Narrative narrative(damage.paths(), name);
+  narrative.add_text(
+      fmt::format("{}, sent at {}, has no result. No input id was seen in the messages of {}, so the record does not "
+                  "show how far it came",
+                  name, time_text(input.sent), joined_clauses({programs.begin(), programs.end()})));
+  const std::vector<Downtime>& downtimes = around.downtimes();
+  const auto down = std::ranges::find_if(downtimes, [&](const Downtime& each) { return each.until() >= input.sent; });
+  if (down == downtimes.end()) return narrative.finish("An input was lost where its id cannot be seen", kNoNode);
+  narrative.add_text(narrative.downtime(*down), false);
+  return narrative.finish("An input was lost where its id cannot be seen", down->began->node);
+}
+
 }  // namespace
 
 Account account_of_loss(const DamageCase& damage) {
@@ -278,6 +312,8 @@ Account account_of_loss(const DamageCase& damage) {
   if (holder.handling != nullptr) return LossAccount(damage, handlings, holder).build();
   if (const UsualStep* const delivery = missing_delivery(damage.accounts, damage.input()))
     return account_of_undelivered(damage.accounts, damage.input(), *delivery);
+  if (const std::set<std::string> programs = programs_without_ids(damage.around().record()); !programs.empty())
+    return account_of_unseen_loss(damage, programs);
   if (handlings.empty()) return {};
   return LossAccount(damage, handlings, {&last_handling_of(damage, handlings)}).build();
 }

@@ -27,6 +27,7 @@ namespace {
 
 constexpr reports::JsonSchema kReferenceSchema{"wavetank.reference", 1, "wavetank test --reference FILE"};
 constexpr size_t kSteadyRuns = 2;
+constexpr uint64_t kLongestHeader = 4096;
 
 /// Removes them from `text`. There are fewer if it ends before.
 std::string_view take_lines(std::string_view& text, uint64_t count) {
@@ -48,11 +49,17 @@ Result<ReferenceHeader> parse_reference_header(std::string_view line) {
   return header;
 }
 
+Result<ReferenceHeader> parse_first_line(std::string_view text) {
+  return parse_reference_header(take_lines(text, 1)).map_error([](const Error& error) {
+    return Error{ErrorCode::kInvalid, "line 1: " + error.message};
+  });
+}
+
 Result<KeptReference> parse_reference(std::string_view text) {
   if (text.size() >= limits::kEventFileBytes)
     return make_error(ErrorCode::kInvalid, "the reference is larger than 8 GiB, which is the limit");
-  const Result<ReferenceHeader> header = parse_reference_header(take_lines(text, 1));
-  if (!header) return make_error(ErrorCode::kInvalid, "line 1: " + header.error().message);
+  const Result<ReferenceHeader> header = parse_first_line(take_lines(text, 1));
+  if (!header) return tl::unexpected(header.error());
   KeptReference reference{header->fingerprint, header->needed_records};
   uint64_t lines_before = 1;
   for (const uint64_t lines : header->lines_of_runs) {
@@ -79,7 +86,12 @@ Result<std::optional<KeptReference>> read_reference(const std::string& path) {
   if (!std::filesystem::is_regular_file(path, ignored))
     return make_error(ErrorCode::kInvalid, path + ": this is no regular file");
   if (std::filesystem::is_empty(path, ignored)) return std::optional<KeptReference>();
-  Result<KeptReference> reference = unpacked_file(path, limits::kEventFileBytes).and_then(parse_reference);
+  // Another kind of file can be larger than the memory, so its beginning decides.
+  Result<KeptReference> reference =
+      unpacked_file(path, kLongestHeader)
+          .and_then([](const std::string& start) { return parse_first_line(start); })
+          .and_then([&](const ReferenceHeader& /*header*/) { return unpacked_file(path, limits::kEventFileBytes); })
+          .and_then(parse_reference);
   if (!reference) return make_error(ErrorCode::kInvalid, fmt::format("{}: {}", path, reference.error().message));
   return std::optional(std::move(*reference));
 }

@@ -1,5 +1,5 @@
 // The quick set has three parts: the trials that find most, then the fewest that touch the remaining rows and kinds,
-// and then the likeliest of other cells. No cell is in it twice.
+// and then the likeliest of other cells. No cell is in it twice, except for a trial that must always be there.
 #include "real/search/breadth.h"
 
 #include <algorithm>
@@ -37,6 +37,8 @@ class QuickSet {
   std::vector<size_t> choose() {
     for (size_t i = 0; i < trials_.size() && chosen_.size() < kMostLikelyTrials; ++i)
       if (trials_[i].rank == kFirst) take(i);
+    for (size_t i = 0; i < trials_.size(); ++i)
+      if (trials_[i].always_quick) take(i);
     while (const std::optional<size_t> next = widest()) take(*next);
     for (size_t i = 0; i < trials_.size() && chosen_.size() < kQuickTrials; ++i)
       if (!is_slow(trials_[i]) && !trials_[i].shape.own_brokers) take(i);
@@ -50,7 +52,8 @@ class QuickSet {
 
   void take(size_t index) {
     const Trial& trial = trials_[index];
-    if (!cells_.insert(trial.cell).second) return;
+    const bool is_new_cell = cells_.insert(trial.cell).second;
+    if (!is_new_cell && (!trial.always_quick || std::ranges::count(chosen_, index) != 0)) return;
     rows_.insert(trial.cell.target);
     columns_.insert(column_of(trial));
     chosen_.push_back(index);

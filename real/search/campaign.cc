@@ -265,6 +265,7 @@ Result<Bytes> in_campaign(const SearchContext& context, ClusterShape shape, uint
   order.sandbox.folder = *folder;
   if (shape.own_brokers) order.plain_broker.clear();
   const Result<Bytes> done = options.platform(order, [&](const World& world) {
+    start_jvms_quickly();  // a fixed environment has dropped the variable that a kept broker needs above
     Campaign campaign(context, made, *experiment, world);
     return work(campaign);
   });

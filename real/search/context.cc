@@ -36,6 +36,12 @@ void SearchContext::resume() {
                   agenda.standard_tried())));
 }
 
+void SearchContext::note_if_passed(const TrialOutcome& outcome) const {
+  const Trial& trial = agenda.trials()[outcome.trial];
+  if (settings.note_pass && trial.standard && outcome.state == scenarios::SearchedFault::State::kPassed)
+    settings.note_pass(trial.description);
+}
+
 void SearchContext::add_controls(const scenarios::Scenario& scenario, const Trial& trial, RealOutcome& run) const {
   SearchSettings control = settings;
   control.options = options;

@@ -33,6 +33,7 @@ struct SearchContext {
 
   /// Takes over what earlier searches have settled, and says so.
   void resume();
+  void note_if_passed(const TrialOutcome& outcome) const;
   /// Makes the runs without which a failure of the trial does not count.
   void add_controls(const scenarios::Scenario& scenario, const Trial& trial, RealOutcome& run) const;
 

@@ -32,6 +32,11 @@ void FaultTable::explain(const CellName& cell, std::string reason, bool applies)
   at(cell).applies = applies;
 }
 
+void FaultTable::require(const CellName& cell, std::string reason) {
+  explain(cell, std::move(reason), true);
+  at(cell).must_hit = true;
+}
+
 void FaultTable::exclude(const CellName& cell, std::string reason, bool applies) {
   explain(cell, std::move(reason), applies);
   excluded_.insert(cell);

@@ -83,6 +83,8 @@ class FaultTable {
 
   /// Says why a cell has no trial, in case it gets none. `applies`: as in CoverageCell.
   void explain(const CellName& cell, std::string reason, bool applies);
+  /// As explain() of a cell that applies, and the search cannot pass without a trial there.
+  void require(const CellName& cell, std::string reason);
   /// As explain(), and the cell's trials are left out.
   void exclude(const CellName& cell, std::string reason, bool applies);
 

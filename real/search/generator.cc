@@ -41,6 +41,12 @@ std::vector<Trial> take_requested(FaultSet& set) {
 void put_first(std::vector<Trial> requested, SearchDepth depth, FaultSet& set) {
   if (requested.empty()) return;
   for (Trial& trial : set.trials) trial.standard &= depth != SearchDepth::kQuick;
+  for (scenarios::CoverageCell& cell : set.cells) {
+    const bool is_requested =
+        std::ranges::count(requested, cell.target, [](const Trial& trial) { return trial.cell.target; }) != 0;
+    if (depth == SearchDepth::kQuick && !is_requested && cell.applies && !cell.omission.empty())
+      cell = {cell.section, cell.target, cell.kind, std::string(scenarios::kBeyondTheSet)};
+  }
   for (Trial& trial : requested) trial.rank = kFirst;
   set.whole += requested.size();
   set.trials.insert(set.trials.begin(), requested.begin(), requested.end());
@@ -56,6 +62,7 @@ FaultSet generate_faults(const SearchSubject& subject, const SearchScope& scope,
   for (const Profile* program : subject.profile.each_program()) add_step_faults(subject, {table, *program});
   for (const Profile& service : subject.profile.services) add_step_faults(subject, {table, service});
   for (const Profile* program : subject.profile.each_program()) add_ownership_faults(subject, {table, *program});
+  add_link_faults(subject, table);
   for (const FaultAdapter* adapter : fault_adapters()) adapter->add_trials(subject, table);
 
   FaultSet set = table.finish();

@@ -2,6 +2,7 @@
 //
 //   each role       x  kill, SIGTERM, pause, isolation, power failure, disk errors     (node_faults.cc)
 //   each step       x  lost, late, reset, errors, signals before and after             (step_faults.cc)
+//   each program    x  a silent death of its connections                               (link_faults.cc)
 //   each change     x  while idle, while busy, while a peer is slow                    (ownership_faults.cc)
 //   a deploy        x  stop and start, rolling, kill, rollback                         (deploy_faults.cc)
 //   each input      x  a record that is cut short, empty, incomplete, or too large     (bad_record_faults.cc)
@@ -38,6 +39,7 @@ void add_node_faults(const SearchSubject& subject, FaultTable& table);
 void add_deploy_faults(const SearchSubject& subject, FaultTable& table);
 /// Adds nothing unless the scenario has `bad_records`, or an input has `bad_values`.
 void add_bad_record_faults(const SearchSubject& subject, FaultTable& table);
+void add_link_faults(const SearchSubject& subject, FaultTable& table);
 void add_step_faults(const SearchSubject& subject, const TrialMaker& maker);
 void add_ownership_faults(const SearchSubject& subject, const TrialMaker& maker);
 

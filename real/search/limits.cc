@@ -2,8 +2,10 @@
 #include "real/search/limits.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
+#include <set>
 
 #include "real/spec/application.h"
 
@@ -20,6 +22,17 @@ void add_disk_limits(const Profile& profile, std::vector<std::string>& limits) {
       limits.push_back(
           fmt::format("{} writes {}, which no power failure or disk error reaches. Keep such files in WAVETANK_DATA.",
                       role.name, role.outside));
+}
+
+void add_links_without_ids(const Profile& profile, std::vector<std::string>& limits) {
+  std::set<std::string> links;
+  for (const Profile::Step& step : profile.steps)
+    if (step.hides_ids && step.is_steady()) links.insert(fmt::format("{} to {}", step.sender, step.peer));
+  if (links.empty()) return;
+  limits.push_back(fmt::format(
+      "No input id was seen from {}, as happens under compression or TLS. Faults came before and after those messages "
+      "by their number, and may have missed a rare one.",
+      fmt::join(links, ", or from ")));
 }
 
 }  // namespace
@@ -49,12 +62,7 @@ std::vector<std::string> limits_of(const SearchSubject& subject, const RealOptio
           fmt::format("{} writes no topic. If its results stay in a store, name that under `outputs` to judge them.",
                       each.program));
   }
-  for (const Profile::Role& role : profile.roles)
-    if (std::ranges::count(subject.services, role.name) != 0 && role.exempt.empty() &&
-        std::ranges::count(profile.steps, role.name, &Profile::Step::peer) == 0)
-      limits.push_back(fmt::format(
-          "No request of a worker to {} was seen, so its messages got no fault. It needs a `ready` text or a `port`.",
-          role.name));
+  add_links_without_ids(profile, limits);
   if (const ApplicationSpec* const spec = application_of(subject.scenario);
       spec != nullptr && !std::ranges::all_of(spec->inputs, &InputSpec::is_topic))
     limits.emplace_back("The search sent no failed request again. An input's `duplicate` tests a caller's retry.");

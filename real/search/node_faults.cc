@@ -102,7 +102,12 @@ class NodeFaults {
     if (!table_.scope().isolated) exclude(column::kIsolation, "it cannot be combined with --no-isolation", true);
     for (const char* kind : {column::kPower, column::kDisk}) {
       if (!table_.scope().virtual_time) exclude(kind, kNeedsVirtualTime, true);
-      if (!role_.writes) exclude(kind, "it writes no file while input flows", false);
+      if (role_.writes) continue;
+      if (role_.maps)
+        exclude(kind, "it writes only through a memory mapping, which virtual time does not follow", true);
+      if (!role_.outside.empty())
+        exclude(kind, "it writes only outside WAVETANK_DATA, TMPDIR and WAVETANK_SHARED", true);
+      exclude(kind, "it writes no file while input flows", false);
     }
   }
 

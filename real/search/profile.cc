@@ -69,6 +69,7 @@ void add_roles(const Record& record, Profile& profile) {
     if (role == nullptr) continue;
     if (event.kind == DiskEvent::Kind::kWrites && !std::exchange(role->writes, true))
       role->first_write = event.at - Time{};
+    role->maps |= event.kind == DiskEvent::Kind::kMaps;
     role->syncs |= event.kind == DiskEvent::Kind::kSyncs;
     if (event.kind == DiskEvent::Kind::kWritesOutside) role->outside = event.file;
   }

@@ -30,6 +30,7 @@ struct Profile {
     bool completes = false;      ///< it makes the client's progress durable
     bool changes_state = false;  ///< a copy that arrives late can still have an effect
     Exchange example = {};
+    bool hides_ids = false;  ///< no message on its link had the id of an input
 
     bool is_steady() const { return period > 0_s; }
     bool may_write() const { return kind == Kind::kWrite || kind == Kind::kRequest; }
@@ -45,6 +46,7 @@ struct Profile {
     uint32_t count = 1;
     bool writes = false;        ///< files, while input flows; only virtual time shows that
     bool syncs = false;         ///< likewise
+    bool maps = false;          ///< they can write a file through a mapping, which no system call shows
     std::string outside = {};   ///< a file that they write outside the run's folders
     Duration first_write = {};  ///< after the input began
     bool called = false;        ///< a node has sent them a request

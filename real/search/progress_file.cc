@@ -14,8 +14,10 @@
 #include "env/text.h"
 #include "io/output_file.h"
 #include "io/programs.h"
+#include "real/kafka/installation.h"
 #include "real/spec/application.h"
 #include "scenarios/text/reader.h"
+#include "scenarios/text/review.h"
 #include "scenarios/unconfirmed.h"
 #include "wavetank/hash.h"
 
@@ -94,10 +96,14 @@ class CodeHash {
     add(text.substr(path, text.find('"', path) - path));
   }
 
- private:
-  bool is_new(const std::filesystem::path& path) { return seen_.insert(path.lexically_normal()).second; }
   void add_file(const std::filesystem::path& file) {
     if (is_new(file)) sum_ += hash_name(contents_of(file));
+  }
+
+ private:
+  bool is_new(const std::filesystem::path& path) {
+    std::error_code ignored;
+    return seen_.insert(std::filesystem::absolute(path, ignored).lexically_normal()).second;
   }
 
   std::set<std::string> seen_;
@@ -163,7 +169,8 @@ void add_libraries(const std::vector<RoleSetup>& roles, CodeHash& hash) {
 }  // namespace
 
 uint64_t hash_of_files(const Experiment& experiment) {
-  const std::vector<RoleSetup> roles = experiment.setup().roles;
+  const Setup setup = experiment.setup();
+  const std::vector<RoleSetup>& roles = setup.roles;
   CodeHash hash;
   add_libraries(roles, hash);
   if (const ApplicationSpec* const spec = application_of(experiment.scenario()))
@@ -172,6 +179,27 @@ uint64_t hash_of_files(const Experiment& experiment) {
     if (role.command.arguments.empty()) continue;
     hash.add(io::find_program(role.command.arguments.front()));
     hash.add_named(fmt::format(". {}", fmt::join(role.command.arguments, " ")), role.command.directory);
+  }
+  for (const RequestSetup& request : setup.requests)
+    hash.add_named(fmt::to_string(fmt::join(request.command.arguments, " ")), request.command.directory);
+  if (application_of(experiment.scenario()) != nullptr)
+    for (const std::string& file : scenarios::review_extension_of(experiment.scenario())->input_files())
+      if (std::error_code ignored; std::filesystem::is_regular_file(file, ignored) && !is_application_scenario(file))
+        hash.add_file(file);
+  return hash.sum();
+}
+
+uint64_t hash_of_files_read(const std::vector<std::string>& paths) {
+  constexpr std::string_view kSystemFolders =  // packages cover them
+      "/bin/ /etc/ /lib/ /lib64/ /run/ /sbin/ /usr/bin/ /usr/lib/ /usr/lib64/ /usr/libexec/ /usr/sbin/ /usr/share/";
+  const std::vector<std::string> system_folders = words_of(kSystemFolders);
+  CodeHash hash;
+  for (std::filesystem::path path : paths) {
+    // Bytecode has the date of its source, which a fresh checkout changes.
+    if (path.extension() == ".pyc") path = path.parent_path().parent_path() / path.stem().stem().concat(".py");
+    const bool is_of_system =
+        std::ranges::any_of(system_folders, [&](const std::string& each) { return path.string().starts_with(each); });
+    if (!is_of_system && !path.string().starts_with(cache_folder().string())) hash.add_file(path);
   }
   return hash.sum();
 }
@@ -184,7 +212,8 @@ std::string fingerprint_of(const Experiment& experiment) {
     spec->settle = {};
     for (InputSpec& input : spec->inputs) input.records = 0;  // a slow application's depends on its measured pace
   }
-  const std::string text = scenarios::write_scenario(scenario, std::filesystem::absolute(scenario.path).parent_path());
+  std::string text = scenarios::write_scenario(scenario, std::filesystem::absolute(scenario.path).parent_path());
+  for (const std::string& name : experiment.setup().host.variables) text += io::environment_variable(name.c_str());
   return fmt::format("{:016x}", mix64(hash_of_files(experiment) + hash_name(text)));
 }
 
@@ -193,7 +222,9 @@ Result<ProgressFile> ProgressFile::read(const std::string& path) {
   file.path_ = path;
   std::error_code ignored;
   if (!std::filesystem::exists(path, ignored)) return file;
-  std::istringstream text(std::filesystem::is_regular_file(path, ignored) ? contents_of(path) : "");
+  const bool is_file = std::filesystem::is_regular_file(path, ignored);
+  if (is_file && std::filesystem::is_empty(path, ignored)) return file;
+  std::istringstream text(is_file ? replaced(contents_of(path), "\r\n", "\n") : "");
   std::string line;
   if (!std::getline(text, line) || line != kProgressTitle)
     return make_error(ErrorCode::kInvalid,
@@ -215,6 +246,10 @@ std::vector<scenarios::SearchedFault> ProgressFile::faults_of(const std::string&
 
 Result<void> ProgressFile::add(const std::string& fingerprint, const scenarios::RealSearch& search) {
   for (const scenarios::SearchedFault& fault : search.faults)
+    if (fault.state != scenarios::SearchedFault::State::kPassed &&
+        fault.state != scenarios::SearchedFault::State::kNotTried)
+      std::erase(lines_, fmt::format("{} passed {}", fingerprint, fault.description));
+  for (const scenarios::SearchedFault& fault : search.faults)
     for (const auto& [word, state] : kProgressStates) {
       const bool failure = state == scenarios::SearchedFault::State::kFailed;
       std::string line = fmt::format("{} {} {}", fingerprint, word, fault.description);
@@ -233,6 +268,16 @@ Result<void> ProgressFile::add(const std::string& fingerprint, const scenarios::
                fault.state == scenarios::SearchedFault::State::kKnown;
       }))
     std::erase_if(lines_, [&](const std::string& line) { return line.starts_with(fingerprint); });
+  return write();
+}
+
+Result<void> ProgressFile::add_pass(const std::string& fingerprint, const std::string& description) {
+  const std::string line = fmt::format("{} passed {}", fingerprint, description);
+  if (std::ranges::count(lines_, line) == 0) lines_.push_back(line);
+  return write();
+}
+
+Result<void> ProgressFile::write() const {
   return io::write_file(path_, fmt::format("{}\n{}\n", kProgressTitle, fmt::join(lines_, "\n")));
 }
 

@@ -124,8 +124,8 @@ void add_outage_cell(const SearchSubject& subject, const SearchSettings& setting
   if (settings.longest_outage == 0_s) {
     cell.omission = "--longest-outage is 0s";
   } else if (outage_trials(subject, settings.longest_outage).empty()) {
-    cell.omission = "its work depends on no server";
-    cell.applies = false;
+    cell.applies = !settings.options.isolated && !subject.services.empty();
+    cell.omission = cell.applies ? "it cannot be combined with --no-isolation" : "no program calls a server steadily";
   }
 }
 

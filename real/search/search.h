@@ -42,6 +42,8 @@ struct SearchSettings {
   Duration outage_budget = {};  ///< for the long outages in virtual time, which move `deadline` back
   Duration reserve = {};        ///< the last part of the time until `deadline`, which combinations do not get
   bool quick = false;           ///< only the first faults, which touch every row and kind
+  /// Gets the description of each standard fault as soon as it has passed; may be null.
+  std::function<void(const std::string&)> note_pass = {};
 };
 
 struct FoundFailure {

@@ -129,6 +129,7 @@ class LinkSteps {
     if (messages.empty()) return;
     measure_step(record_, messages, step);
     if (!step.name.empty()) step.per_record = 1;
+    step.hides_ids = link_.with_ids.empty();
     steps_.push_back(std::move(step));
   }
 

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "faults/forget_connections.h"
 #include "faults/kafka_errors.h"
 #include "real/search/generator.h"
 
@@ -15,6 +16,9 @@ constexpr Duration kBackgroundCommits = 5_s;
 constexpr Duration kAfterRequest = 1_ms;
 /// By then, a client has read a message that its server has pushed.
 constexpr Duration kAfterDelivery = 20_ms;
+
+/// A client that takes a message and acknowledges it sends one or two requests for each record.
+constexpr uint32_t kQuickMessagesWithoutIds = 2;
 
 class StepFaults {
  public:
@@ -54,9 +58,10 @@ class StepFaults {
     maker_.table.add_row(FaultTable::Section::kSteps, row, column::kOfSteps);
     const bool answered = !step.request.empty() && !step.reply.empty();
     for (const char* kind : {column::kBriefError, column::kLongError})
-      maker_.table.explain({row, kind},
-                           answered ? "no error is known that the server may legally answer" : "it gets no reply",
-                           answered);
+      maker_.table.explain(
+          {row, kind},
+          answered ? "no error is known that the server may legally answer" : "no reply to this message was seen",
+          answered);
   }
 
   Trial& add_signal(const std::string& kind, const Moment& moment, Rank rank) const {
@@ -118,17 +123,30 @@ class StepFaults {
     if (!step.request.empty() && !step.reply.empty()) {
       for (uint32_t nth = 1; nth <= (step.parsed ? 1 : step.per_record); ++nth)
         add_signal("kill", {step, true, nth}, after).fast = commits(step);
+      if (step.hides_ids && step.is_steady()) add_kills_without_ids(step);
       return;
     }
     // No second message marks the end of this step.
-    const Moment moment = start_of(step);
+    add_kill_just_after(start_of(step), likely ? std::min(after, kLikely) : after);
+  }
+
+  Trial& add_kill_just_after(const Moment& moment, Rank rank) const {
     faults::Trigger trigger = moment.trigger();
     trigger.at = moment.reply ? kAfterDelivery : kAfterRequest;
-    maker_.add_at(moment, column::kKillAfter,
-                  {group_of(step, fault_group::kKills),
-                   fmt::format("{} is killed just after {}", client_, moment.text()),
-                   {maker_.signal("kill", trigger, moment.target())},
-                   likely ? std::min(after, kLikely) : after});
+    return maker_.add_at(moment, column::kKillAfter,
+                         {group_of(moment.step, fault_group::kKills),
+                          fmt::format("{} is killed just after {}", client_, moment.text()),
+                          {maker_.signal("kill", trigger, moment.target())},
+                          rank});
+  }
+
+  /// Without ids, a request may be an acknowledgement that has no reply, and what follows it may be a delivery.
+  void add_kills_without_ids(const Step& step) const {
+    for (uint32_t nth = 1; nth <= step.per_record; ++nth) {
+      if (nth > 1) add_signal("kill", {step, false, nth}, kSteady);
+      for (const bool reply : {false, true})
+        add_kill_just_after({step, reply, nth}, kLikely).always_quick = nth <= kQuickMessagesWithoutIds;
+    }
   }
 
   void add_pauses_and_stops(const Step& step) const {
@@ -170,6 +188,17 @@ class StepFaults {
                     {group,
                      fmt::format("all connections of {} are reset at {}", client_, moment.text()),
                      {{"reset", moment.trigger(), "reset_connections", {{"link", {moment.target()}}}}}});
+    // The client is then certainly waiting. Kafka's clients time out, which the held replies test.
+    if (const Moment reply{step, true};
+        !step.parsed && step.is_steady() && !step.reply.empty() && maker_.table.scope().isolated)
+      maker_.add_at(reply, column::kReset,
+                    {group,
+                     fmt::format("the connections of {} die silently at {}", client_, reply.text()),
+                     {{"silent",
+                       reply.trigger(),
+                       faults::kForgetConnections,
+                       {{"link", {reply.target() + " <-> " + step.peer}}}}},
+                     kSlow});
   }
 
   void add_late(const Step& step) const {

@@ -69,6 +69,7 @@ struct Trial {
   /// Its row exists only because the user has asked for it, as with `previous`. Such trials come before all others, a
   /// quick search tries only them, and they are in no combination.
   bool requested = false;
+  bool always_quick = false;            ///< the quick set has it, whatever else that has of its cell
   std::optional<Duration> length = {};  ///< in place of the estimate of planned_length()
 };
 

@@ -219,6 +219,7 @@ class Search {
     if (state == State::kKnown)
       context_.report_progress(
           fmt::format("Known failure: {} ({}).", agenda_.trials()[index].description, outcome.known.at(0).name));
+    context_.note_if_passed(outcome);
     agenda_.note(std::move(outcome));
     if (state == State::kFailed) candidates_.add(index);
     if (state == State::kNoEffect) take_no_effect(index);

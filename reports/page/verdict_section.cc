@@ -238,8 +238,9 @@ void write_verdict(Html& html, const Contents& page) {
   const SuiteVerdict verdict = verdict_of(page);
   const VerdictSection section(html);
   const char* const mark = verdict.tone == "good" ? "✓" : verdict.tone == "bad" ? "✗" : verdict.but.empty() ? "?" : "!";
-  const std::string title =
-      verdict.scope.empty() ? std::string(verdict.word) : fmt::format("{} ({})", verdict.word, verdict.scope);
+  std::string title(verdict.word);
+  if (!verdict.scope.empty()) title += " (" + verdict.scope + ")";
+  if (!verdict.basis.empty()) title += " " + verdict.basis;
   write_verdict_title(html, std::string(verdict.tone), mark, title, verdict.but);
   write_real_findings(html, page.suite);
   write_answer_of_suite(html, page, all, verdict);

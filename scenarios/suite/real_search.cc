@@ -18,10 +18,12 @@ size_t faults_in(const RealSearch& search, SearchedFault::State state) {
   return static_cast<size_t>(std::ranges::count(search.faults, state, &SearchedFault::state));
 }
 
-/// The cells whose traffic exists, and whose faults have all missed it.
+/// The cells whose traffic exists, and whose faults have all missed it, or that could not get any.
 std::vector<std::string> missed_cells(const RealSearch& search) {
   std::vector<std::string> doubts;
   for (const CoverageCell& cell : search.cells) {
+    if (cell.must_hit && is_untried(cell))
+      doubts.push_back(fmt::format("the {} got no fault: {}", cell.target, cell.omission));
     if (!cell.must_hit || state_of_cell(search, cell) != SearchedFault::State::kNoEffect) continue;
     const auto first = std::ranges::find_if(search.faults, [&](const SearchedFault& fault) {
       return fault.target == cell.target && fault.kind == cell.kind;

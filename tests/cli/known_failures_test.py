@@ -35,7 +35,7 @@ class KnownFailuresTest(RecordCase):
             self.assertIn(" ".join(lines.split()), self.text)
             self.report(INVALID, stored(name, lines))
             accepted = self.report(PASSED, stored(name, lines.replace("WHY", "See ticket 7.")), "--junit", "j.xml")
-            self.assertRegex(self.text, r"Reason: See ticket 7\..*PASSED, with \d known failure")
+            self.assertRegex(self.text, r"Reason: See ticket 7\..*PASSED in wall time, with \d known failure")
             self.assertEqual(accepted["findings"], failed["findings"])
             self.assertIn("ticket 7", ElementTree.parse(self.folder / "j.xml").find(".//skipped").get("message"))
 

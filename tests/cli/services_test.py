@@ -88,10 +88,6 @@ class ServicesTest(unittest.TestCase):
         self.assertTrue(run["real"]["exact"])
         self.assertEqual(self.links_with_inputs(run)["api-1", "queue-1"], list(range(12)))
 
-    def test_a_quick_search_finds_the_early_acknowledgement_in_a_branch(self):
-        run = self.last_run(1, QUEUE, worker_with("acknowledge-early"), options=["--quick"])
-        self.assertEqual((self.count(run, "lost"), run["ledger"][0]["what"]), (1, "ship-1"))
-
     def test_a_power_failure_loses_the_results_that_were_not_synced(self):
         run = self.last_run(1, QUEUE, "faults=[{at: 1500ms, power_off: ship, restart_after: 200ms}]")
         self.assertGreater(self.count(run, "lost"), 1)

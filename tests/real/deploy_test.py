@@ -20,7 +20,8 @@ class Deploy(unittest.TestCase):
                                "faults=[{at: 3s, deploy: stop-start}]", "--failures", ""],
                               cwd=EXAMPLE, text=True, capture_output=True, check=False)
         self.assertEqual(done.returncode, 1, done.stdout + done.stderr)
-        self.assertEqual(json.loads(results.read_text())["runs"][-1]["real"]["cause"]["pattern"], "renamed-group")
+        causes = [run["real"]["cause"] for run in json.loads(results.read_text())["runs"]]
+        self.assertEqual({cause["pattern"] for cause in causes if cause}, {"renamed-group"}, done.stdout)
 
 
 if __name__ == "__main__":

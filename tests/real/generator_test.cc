@@ -177,7 +177,8 @@ TEST(Generator, all_brokers_go_down_together_but_never_lose_power_together) {
 TEST(Generator, costly_runs_get_one_standard_fault_for_each_cell) {
   const FaultSet set = generate_faults(generator_subjects().back(), {});
   std::set<CellName> cells;
-  for (const Trial& trial : set.trials) EXPECT_TRUE(!trial.standard || cells.insert(trial.cell).second);
+  for (const Trial& trial : set.trials)
+    EXPECT_TRUE(!trial.standard || cells.insert(trial.cell).second || trial.always_quick) << trial.description;
   for (const Trial& trial : set.trials)
     EXPECT_TRUE(cells.contains(trial.cell) || trial.cell.kind == column::kPause || trial.cell.kind == column::kStop);
   EXPECT_LT(set.whole, set.trials.size() * 2 / 3);
@@ -241,7 +242,7 @@ TEST_F(QuickAgenda, a_cell_whose_faults_all_miss_its_traffic_is_no_pass) {
 TEST_F(QuickAgenda, the_report_has_each_cell_and_each_reason_once) {
   const scenarios::SuiteResult result = suite();
   const reports::CoverageTables coverage = reports::coverage_tables(result.real_searches.front());
-  ASSERT_EQ(coverage.tables.size(), 3U);
+  ASSERT_EQ(coverage.tables.size(), 4U);
   EXPECT_EQ(coverage.tables.front().rows.front().back(), "a");
   EXPECT_EQ(std::ranges::count(coverage.legend, "a = not tried: it needs --deterministic"), 1);
   EXPECT_EQ(reports::scope_of_searches(result), "quick: " + std::to_string(agenda_.standard_count()) + " of " +

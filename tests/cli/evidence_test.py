@@ -1,0 +1,75 @@
+#!/usr/bin/env python3
+"""A pass has evidence: silent connections, hidden ids and unseen steps. Usage: evidence_test.py BINARY CATALOGUE."""
+
+from testing import IDLE, RealProcesses, main, shop
+
+POWER_FAILURE = [{"at": "2100ms", "power_off": "queue", "restart_after": "200ms"}]
+
+
+def failure(results):
+    run = results["runs"][-1]
+    return run["real"]["cause"], run["ledger"]
+
+
+class SilentConnections(RealProcesses):
+    def cause_of_hang(self, *options):
+        cause, _ = failure(self.results(1, shop(ship=options, faults=POWER_FAILURE), "--failures", ""))
+        self.assertEqual((cause["pattern"], cause["node"]), ("half-open-connection", "ship-1"))
+        return cause["story"]
+
+    def test_the_quick_set_finds_a_read_without_a_timeout(self):
+        cause, ledger = failure(self.results(1, shop(ship=["timeout=0"]), "--quick", "--failures", ""))
+        self.assertEqual((cause["pattern"], [each["kind"] for each in ledger]),
+                         ("half-open-connection", ["forget_connections"]))
+
+    def test_a_timeout_as_long_as_an_ordinary_heartbeat_is_waited_out(self):
+        run = self.results(0, shop(ship=["timeout=170"], faults=POWER_FAILURE))["runs"][-1]
+        self.assertGreater(run["virtual_time_ns"], 170e9)
+
+    def test_a_longer_wait_fails_and_says_what_would_end_it(self):
+        self.assertRegex(self.cause_of_hang("timeout=600"), "timeout of its call would end that wait (9 min 5|10 min)")
+        self.assertRegex(self.cause_of_hang("timeout=0", "keepalive"),
+                         "keepalive would send .* about (1 h 59|2 h|119|120)")
+
+
+class HiddenIds(RealProcesses):
+    """The law: a mistake that the quick set finds is also found if its messages hide their ids."""
+
+    def node_blamed_for(self, mistake, program, encoding):
+        options = {"api": [encoding], "ship": [encoding]}
+        options[program].append(mistake)
+        cause, _ = failure(self.results(1, shop(**options), "--quick", "--failures", ""))
+        return cause["node"]
+
+    def test_an_early_acknowledgement(self):
+        for encoding in ("zlib", "binary"):
+            self.assertEqual(self.node_blamed_for("acknowledge-early", "ship", encoding), "ship-1", self.text)
+
+    def test_a_write_without_a_confirmation(self):
+        """Without an id, the record need not show whose request was lost. The account then names nobody."""
+        for encoding in ("zlib", "binary"):
+            self.assertIn(self.node_blamed_for("no-confirmation", "api", encoding), ("api-1", ""), self.text)
+
+    def test_the_correct_programs_pass_and_the_report_names_their_links(self):
+        (search,) = self.results(0, shop(["zlib"], ["zlib"]), "--quick")["real_searches"]
+        self.assertIn("No input id was seen from api to queue, or from ship to queue", " ".join(search["limits"]))
+        self.assertRegex(self.text, r"PASSED \(quick: .*\) in virtual time, with \d+ cells of the table untried")
+
+
+class UnseenSteps(RealProcesses):
+    def test_a_program_that_calls_nothing_cannot_pass(self):
+        scenario = shop()
+        scenario["programs"]["audit"] = IDLE
+        (scenario_result,) = self.results(6, scenario, "--quick")["scenarios"]
+        self.assertRegex(scenario_result["reasons"][0], "^the steps of audit got no fault")
+
+    def test_a_service_that_nobody_calls_is_untried(self):
+        scenario = shop()
+        scenario["services"]["cache"] = IDLE
+        (search,) = self.results(0, scenario, "--quick")["real_searches"]
+        (cell,) = [each for each in search["cells"] if each["target"] == "requests to cache"]
+        self.assertEqual((cell["omission"], cell.get("applies", True)), ("no program has called it over TCP", True))
+
+
+if __name__ == "__main__":
+    main()
