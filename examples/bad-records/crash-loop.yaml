@@ -3,6 +3,6 @@ version: 1
 name: invoices
 system: application
 time: virtual
-workers: {command: [python3, invoices.py]}
+workers: {command: [python3, batch_invoices.py]}
 inputs:
   orders: {file: orders.jsonl, records: 60, unique: id, key: customer, partitions: 2}

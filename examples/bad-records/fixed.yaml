@@ -1,3 +1,4 @@
 # Each order has its own error handling, and a malformed one goes to a topic for dead letters.
 extends: crash-loop.yaml
-workers: {command: [python3, invoices.py, --park]}
+name: invoices
+workers: {command: [python3, batch_invoices.py, --park]}

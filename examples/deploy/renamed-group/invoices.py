@@ -8,10 +8,10 @@ import threading
 
 from confluent_kafka import Consumer, KafkaException, Producer  # type: ignore[import]
 
-kafka = {"bootstrap.servers": os.environ["KAFKA_BOOTSTRAP_SERVERS"]}
-producer = Producer({**kafka, "enable.idempotence": True})
-consumer = Consumer({**kafka, "group.id": sys.argv[1], "enable.auto.commit": False, "auto.offset.reset": "earliest",
-                     "session.timeout.ms": 6000, "heartbeat.interval.ms": 1000})
+kafka: dict[str, object] = {"bootstrap.servers": os.environ["KAFKA_BOOTSTRAP_SERVERS"]}
+producer = Producer(kafka | {"enable.idempotence": True})
+consumer = Consumer(kafka | {"group.id": sys.argv[1], "enable.auto.commit": False, "auto.offset.reset": "earliest",
+                             "session.timeout.ms": 6000, "heartbeat.interval.ms": 1000})
 stopping = threading.Event()
 signal.signal(signal.SIGTERM, lambda *_: stopping.set())
 

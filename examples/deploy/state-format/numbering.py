@@ -13,10 +13,10 @@ parser = argparse.ArgumentParser(description=__doc__)
 parser.add_argument("--formats", nargs="+", choices=["counts", "customers"], help="of the state, to read and to write")
 formats = parser.parse_args().formats
 
-kafka = {"bootstrap.servers": os.environ["KAFKA_BOOTSTRAP_SERVERS"]}
-producer = Producer({**kafka, "enable.idempotence": True})
-consumer = Consumer({**kafka, "group.id": "numbering", "enable.auto.commit": False, "auto.offset.reset": "earliest",
-                     "session.timeout.ms": 6000, "heartbeat.interval.ms": 1000})
+kafka: dict[str, object] = {"bootstrap.servers": os.environ["KAFKA_BOOTSTRAP_SERVERS"]}
+producer = Producer(kafka | {"enable.idempotence": True})
+consumer = Consumer(kafka | {"group.id": "numbering", "enable.auto.commit": False, "auto.offset.reset": "earliest",
+                             "session.timeout.ms": 6000, "heartbeat.interval.ms": 1000})
 counts: dict[int, Counter[str]] = {}  # by partition
 ends: dict[int, int] = {}  # the offsets that are not committed yet
 stopping = threading.Event()

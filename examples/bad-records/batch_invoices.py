@@ -1,4 +1,4 @@
-"""Writes an invoice for each order, at least once. Usage: invoices.py [--skip-batch | --park]"""
+"""Writes an invoice for each order, at least once. Usage: batch_invoices.py [--skip-batch | --park]"""
 
 import json
 import os
@@ -7,10 +7,10 @@ import sys
 from confluent_kafka import Consumer, Message, Producer  # type: ignore[import]
 
 MALFORMED = (ValueError, KeyError, TypeError)
-kafka = {"bootstrap.servers": os.environ["KAFKA_BOOTSTRAP_SERVERS"]}
-producer = Producer({**kafka, "enable.idempotence": True})
-consumer = Consumer({**kafka, "group.id": "invoices", "enable.auto.commit": False, "auto.offset.reset": "earliest",
-                     "session.timeout.ms": 6000, "heartbeat.interval.ms": 1000})
+kafka: dict[str, object] = {"bootstrap.servers": os.environ["KAFKA_BOOTSTRAP_SERVERS"]}
+producer = Producer(kafka | {"enable.idempotence": True})
+consumer = Consumer(kafka | {"group.id": "invoices", "enable.auto.commit": False, "auto.offset.reset": "earliest",
+                             "session.timeout.ms": 6000, "heartbeat.interval.ms": 1000})
 
 
 def exit_on_error(error: object, _: object) -> None:
