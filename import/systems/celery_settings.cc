@@ -136,17 +136,17 @@ void apply_changes(const PythonProgram& program, config::Properties& settings) {
 /// `celery inspect conf` prints one object for each worker; with --json, they are the members of one object.
 Result<PythonValue> inspected_settings(const config::TextFile& file) {
   std::vector<config::Properties> workers;
-  const auto add_worker = [&](const scenarios::Node& settings, const config::TextFile& place) {
+  const auto add_worker = [&](const config::Node& settings, const config::TextFile& place) {
     workers.emplace_back();
     for (const config::Property& property : config::flattened(settings, place)) workers.back().add(property);
   };
   for (const config::TextFile& object : config::json_objects_in(file, "")) {
-    const Result<scenarios::Node> root = config::parse_yaml(object);
+    const Result<config::Node> root = config::parse_yaml(object);
     if (!root) return tl::unexpected(root.error());
     if (root->entries.empty() || !mentions(root->entries.front().key, "@"))
       add_worker(*root, object);
     else
-      for (const scenarios::Node::Entry& worker : root->entries) add_worker(worker.value, object);
+      for (const config::Node::Entry& worker : root->entries) add_worker(worker.value, object);
   }
   if (std::ranges::count(file.text, '{') != std::ranges::count(file.text, '}') &&
       !stripped(file.text).ends_with("online."))

@@ -44,8 +44,8 @@ bool may_wait_behind(const DamagedResult& result) {
 
 scenarios::FailureCause cause_of_hang(const Calls& calls, const HalfOpenConnection& connection, const Exchange& last) {
   const Record& record = calls.record();
-  const std::string node = calls.name(connection.node);
-  const std::string peer = calls.name(connection.peer);
+  const std::string& node = calls.name(connection.node);
+  const std::string& peer = calls.name(connection.peer);
   return Story(calls, {})
       .add_text(fmt::format(
           "The connection of {0} to {1} died without a packet at {2}. {0} still had it open {3} later, and had sent "

@@ -161,8 +161,8 @@ class ChangeFinder {
       if (!is_first && (field.doubt.empty() || !doubt.empty())) continue;
       field.doubt = doubt;
       Fields name = references_[kBefore]->contract.identity_of(before);
-      std::erase_if(name, [&](const auto& each) {
-        return each.first == path || references_[kBefore]->reader.omits(column_of(each.first));
+      std::erase_if(name, [&, &own = path](const auto& each) {
+        return each.first == own || references_[kBefore]->reader.omits(column_of(each.first));
       });
       field.example = fmt::format("{} -> {}{}{}", example_value(before, path), example_value(after, path),
                                   name.empty() ? "" : " in ", fields_text(name));

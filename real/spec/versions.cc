@@ -117,7 +117,8 @@ scenarios::Scenario as_previous(const scenarios::Scenario& scenario) {
   spec.kafka.addresses.insert(spec.kafka.addresses.end(), previous.kafka.addresses.begin(),
                               previous.kafka.addresses.end());
   std::ranges::sort(spec.kafka.addresses);
-  spec.kafka.addresses.erase(std::ranges::unique(spec.kafka.addresses).begin(), spec.kafka.addresses.end());
+  spec.kafka.addresses.erase(std::unique(spec.kafka.addresses.begin(), spec.kafka.addresses.end()),
+                             spec.kafka.addresses.end());
   spec.ready_within = std::max(spec.ready_within, previous.ready_within);
   spec.settle = std::max(spec.settle, previous.settle);
   spec.clients.clear();
