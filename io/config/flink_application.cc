@@ -58,7 +58,7 @@ struct FlinkWorkload {
 
 /// The image's entry point adds FLINK_PROPERTIES to the file that is mounted over Flink's own, so that comes first.
 Result<void> add_mounted_configuration(const TextFile& compose, Pods& pods) {
-  for (const std::string& path : mounted_flink_configurations(compose)) {
+  for (const std::string& path : mounted_configurations(compose)) {
     const Result<TextFile> file = read_text_file(path);
     if (!file)
       return compose.error(
@@ -371,7 +371,7 @@ class FlinkApplicationReader {
 
 }  // namespace
 
-std::set<std::string> mounted_flink_configurations(const TextFile& compose) {
+std::set<std::string> mounted_configurations(const TextFile& compose) {
   std::set<std::string> paths;
   for (const Resource& resource : resources_in({compose}).value_or(std::vector<Resource>()))
     for (const Node::Entry& service : resource.at("services").entries)

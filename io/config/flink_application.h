@@ -29,7 +29,7 @@ struct FlinkApplication {
 };
 
 /// The paths of the files that the services of a Compose file mount over Flink's own configuration.
-std::set<std::string> mounted_flink_configurations(const TextFile& compose);
+std::set<std::string> mounted_configurations(const TextFile& compose);
 
 /// Whether a variable describes the image, and would break the test's own Java, Flink or Python.
 bool describes_image(const std::string& variable);

@@ -177,7 +177,7 @@ bool replays_requests_from_start(const Calls& calls, const OutputJudgement& outp
   const std::vector<InputEntry>& input = calls.record().input;
   const auto is_repeated_request = [&](size_t index) { return input[index].request.has_value(); };
   if (std::ranges::count_if(output.repeated, is_repeated_request) < std::ptrdiff_t{kFirstInputs}) return false;
-  if (!calls.of("OffsetFetch").empty()) return group_change_in(calls).has_value();
+  if (!calls.record().ending.survey.offsets.empty()) return group_change_in(calls).has_value();
   return *output.repeated.begin() < kFirstInputs;
 }
 

@@ -121,7 +121,7 @@ void add_secrets_of_file(const std::string& key, const std::filesystem::path& fi
   else if (file.extension() != ".py")
     std::ranges::move(secrets::secrets_of_configuration(file, text), std::back_inserter(found));
   if (key.ends_with(".config"))
-    for (const std::string& mounted : config::mounted_flink_configurations({file, text}))
+    for (const std::string& mounted : config::mounted_configurations({file, text}))
       add_secrets_of_file("", mounted, found);
 }
 
