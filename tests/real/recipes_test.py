@@ -93,7 +93,7 @@ class Recipes(RealTest):
         psql = "psql -X -h db -p 5000 -U postgres -c"
         write = f"PGCLIENTENCODING=UTF8 {psql} \"INSERT INTO orders VALUES ('$(cat)'::json->>'id', 'Łódź')\""
         return self.store({"use": "postgresql", "port": 5000, **service}, ["sh", "-c", write],
-                          ["sh", "-c", f"{psql} 'CREATE TABLE orders (id text, city varchar(4))'"])
+                          ["sh", "-c", f"{psql} 'CREATE TABLE orders (id text, city varchar(4))' -c CHECKPOINT"])
 
     def test_the_control_of_postgresql(self):
         self.assert_control(self.postgresql(), "db", "properties=[synchronous_commit=off, wal_writer_delay=10s]",
@@ -136,9 +136,8 @@ class Recipes(RealTest):
                             "properties=[forceSync=yes]", *power_failures("zk"))
 
     def test_the_control_of_pulsar(self):
-        self.assert_control(self.example("pulsar", "pulsar"), "pulsar", "properties=[journalSyncData=false]",
-                            "properties=[journalSyncData=true]", "{at: 0s, pause: billing, for: 5s}",
-                            power_failures("pulsar")[0])
+        self.assert_control(self.example("pulsar", "pulsar"), "pulsar", "properties=[journalWriteData=false]",
+                            "properties=[journalWriteData=true]", "{at: 0s, pause: billing, for: 5s}", kill("pulsar"))
 
     def test_the_control_of_rabbitmq(self):
         setting = "env=[RABBITMQ_SERVER_START_ARGS=-ra wal_sync_method %s]"
