@@ -190,8 +190,10 @@ DeriveBadRecord bad_record_maker_of(const ApplicationSpec& spec) {
                                                 const InputRecord& good) -> std::optional<DerivedRecord> {
     const InputSpec* const input = input_for(request, spec);
     if (input == nullptr || input->name != good.topic || !good.value) return std::nullopt;
-    DerivedRecord derived{with_own_identity(good, id_of ? id_of(good).text : ""),
-                          {.damage = request.damage, .description = damage_text(request)}};
+    DerivedRecord derived;
+    derived.record = with_own_identity(good, id_of ? id_of(good).text : "");
+    derived.facts.damage = request.damage;
+    derived.facts.description = damage_text(request);
     InputRecord& record = derived.record;
     const bool is_given = request.damage == damage::kGiven;
     for (const auto& [field, value] : split_value(is_given ? request.value : record.value.value_or("")))
