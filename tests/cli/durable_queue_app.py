@@ -69,6 +69,9 @@ def queue():
                 message = receive(link)
                 if message == b"rewind":
                     os.remove(os.path.join(FOLDER, "acknowledged"))
+                elif message == b"abandon":
+                    if is_delivering:
+                        append("acknowledged", b"1")
                 elif message == b"subscribe":
                     consumer, is_delivering = link, False
                 elif message == b"ack" and link is consumer:
@@ -110,9 +113,11 @@ def worker():
             with socket.create_connection(("queue", 7000), timeout=2) as link:
                 link.settimeout((timeouts[0] or None) if timeouts else 5)
                 link.setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, "keepalive" in OPTIONS)
-                if "renamed" in OPTIONS and not lines_of("renamed"):  # as a new consumer name does
-                    append("renamed", b"1")
-                    send(link, b"rewind")
+                # A new consumer name can have either effect, once.
+                for effect in {"rewind", "abandon"}.intersection(OPTIONS):
+                    if not lines_of(effect):
+                        append(effect, b"1")
+                        send(link, effect.encode())
                 send(link, b"subscribe")
                 print("subscribed")
                 while True:
