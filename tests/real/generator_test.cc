@@ -107,7 +107,8 @@ TEST(Generator, any_broker_gets_faults_at_its_publish_delivery_and_acknowledgeme
             "deliver, queue to tasks");
   EXPECT_EQ(trial_named(set.trials, "in queue, a member is killed at a write to queue").cell.target,
             "write, within queue");
-  EXPECT_EQ(cell_named(set, {"write, api to queue", column::kBriefError}).omission, "it gets no reply");
+  EXPECT_EQ(cell_named(set, {"write, api to queue", column::kBriefError}).omission,
+            "no reply to this message was seen");
   EXPECT_NE(cell_named(set, {"api joins", column::kBusy}).omission, "");
   EXPECT_EQ(cell_named(set, {"tasks joins", column::kBusy}).omission, "");
   for (const Trial& trial : set.trials) {
