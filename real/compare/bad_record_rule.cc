@@ -61,8 +61,13 @@ size_t BadRecordRule::raised_groups(const OutputContract& contract, const Output
   for (const Differences* kind :
        {&found.higher, &found.shifted, &found.renumbered, &found.outweighed, &found.as_updates, &found.superseded,
         &found.regrouped, &found.changed, &found.impossible, &found.duplicated})
-    for (const ResultDifference& each : *kind)
-      if (!contract.cause_of(each.fields, input_)) keys.insert(fields_text(contract.identity_of(each.fields)));
+    for (const ResultDifference& each : *kind) {
+      if (contract.cause_of(each.fields, input_)) continue;
+      // One record can count in several windows of its key.
+      Fields key = contract.identity_of(each.fields);
+      std::erase_if(key, [&](const auto& field) { return is_listed(column_of(field.first), contract.windows); });
+      keys.insert(fields_text(key));
+    }
   return keys.size();
 }
 
