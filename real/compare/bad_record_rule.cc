@@ -39,8 +39,8 @@ BadRecordRule::Fate BadRecordRule::fate_of(const JudgedOutput& output, const Fie
     if (!apart) return Fate::kExcused;
     // A result of the bad record can take the place of an aggregate, as in a ranking.
     if (change == Change::kLost) return has_unexpected_ ? Fate::kDoubtful : Fate::kJudged;
-    // A program may count the bad record under a default key, such as a usual currency, but only under one.
-    return change != Change::kLower && raised_groups_ == 1 && has_total ? Fate::kDoubtful : Fate::kJudged;
+    // A program may count the bad record under default keys, such as a usual currency.
+    return change != Change::kLower && has_total ? Fate::kDoubtful : Fate::kJudged;
   }
   // The result may hold a total over all records, or an offset, which the bad record has shifted.
   switch (change) {
@@ -54,21 +54,6 @@ BadRecordRule::Fate BadRecordRule::fate_of(const JudgedOutput& output, const Fie
       break;
   }
   return has_total ? Fate::kDoubtful : Fate::kJudged;
-}
-
-size_t BadRecordRule::raised_groups(const OutputContract& contract, const OutputComparison& found) const {
-  std::set<std::string> keys;
-  for (const Differences* kind :
-       {&found.higher, &found.shifted, &found.renumbered, &found.outweighed, &found.as_updates, &found.superseded,
-        &found.regrouped, &found.changed, &found.impossible, &found.duplicated})
-    for (const ResultDifference& each : *kind) {
-      if (contract.cause_of(each.fields, input_)) continue;
-      // One record can count in several windows of its key.
-      Fields key = contract.identity_of(each.fields);
-      std::erase_if(key, [&](const auto& field) { return is_listed(column_of(field.first), contract.windows); });
-      keys.insert(fields_text(key));
-    }
-  return keys.size();
 }
 
 template <class FateOf>
@@ -102,7 +87,6 @@ bool BadRecordRule::excuse(const JudgedOutput& output, OutputComparison& found) 
     return cause_of(each) == SIZE_MAX || bases_.contains(cause_of(each));
   };
   has_unexpected_ = !found.unexpected.empty();
-  raised_groups_ = raised_groups(output.reference.contract, found);
   with_other_results_.clear();
   for (const ResultDifference& each : found.unexpected)
     if (!std::ranges::any_of(each.fields, [&](const auto& field) {

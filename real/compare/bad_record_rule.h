@@ -32,7 +32,6 @@ class BadRecordRule {
 
   bool is_apart(const OutputContract& contract, const Fields& fields) const;
   Fate fate_of(const JudgedOutput& output, const Fields& fields, Change change) const;
-  size_t raised_groups(const OutputContract& contract, const OutputComparison& found) const;
   void note_neighbours(const JudgedOutput& output);
   template <class FateOf>
   void sort_out(Differences& all, OutputComparison& found, FateOf fate);
@@ -44,7 +43,6 @@ class BadRecordRule {
   std::set<size_t> judged_inputs_;       // that have a result to which no bad record can have contributed
   std::set<size_t> with_other_results_;  // of the current output: the inputs that unexpected results name
   bool has_unexpected_ = false;          // likewise
-  size_t raised_groups_ = 0;             // likewise: the keys of the aggregates that are too high, or differ otherwise
   bool has_given_ = false;               // a value of the user's, whose numbers may be negative
   size_t excused_ = 0;
 };

@@ -170,21 +170,19 @@ void check_restored_state(const ApplicationSpec& spec, const Record& record, sce
   run.findings.push_back(std::move(finding));
 }
 
-/// No offset shows what was acknowledged of input that came as requests. A new consumer name shows as a replay that
-/// begins with the first of them, which a late acknowledgement can cause too.
-bool replays_requests_from_start(const Calls& calls, const OutputJudgement& output) {
-  constexpr size_t kFirstInputs = 3;
+/// No offset shows what was acknowledged of input that came as requests. A replay of several can come from a new
+/// consumer name, or from a batch in flight.
+bool replays_requests(const Calls& calls, const OutputJudgement& output) {
+  constexpr std::ptrdiff_t kSeveral = 3;
   const std::vector<InputEntry>& input = calls.record().input;
   const auto is_repeated_request = [&](size_t index) { return input[index].request.has_value(); };
-  if (std::ranges::count_if(output.repeated, is_repeated_request) < std::ptrdiff_t{kFirstInputs}) return false;
-  if (!calls.record().ending.survey.offsets.empty()) return group_change_in(calls).has_value();
-  return *output.repeated.begin() < kFirstInputs;
+  if (std::ranges::count_if(output.repeated, is_repeated_request) < kSeveral) return false;
+  return calls.record().ending.survey.offsets.empty() || group_change_in(calls).has_value();
 }
 
 void doubt_replay_of_requests(const Calls& calls, const OutputJudgement& output, scenarios::RunResult& run) {
   const auto guarantee = std::ranges::find(run.findings, "at-least-once", &Finding::invariant);
-  if (guarantee == run.findings.end() || guarantee->verdict == Verdict::kViolated ||
-      !replays_requests_from_start(calls, output))
+  if (guarantee == run.findings.end() || guarantee->verdict == Verdict::kViolated || !replays_requests(calls, output))
     return;
   guarantee->verdict = Verdict::kWaived;
   guarantee->waivers.push_back(fmt::format(
