@@ -12,6 +12,9 @@ namespace {
 
 /// From here on, a port can also be in use for a moment by an outgoing connection.
 constexpr uint16_t kLowestOutgoingPort = 32768;
+/// From the fork of a process to its exec.
+constexpr Duration kLongestStart = 2_s;
+constexpr Duration kListenRetry = 1_ms;
 constexpr Duration kVanishedEndPoll = 500_ms;
 
 }  // namespace
@@ -36,11 +39,19 @@ const Endpoint* Relay::choose_server(Entrance& entrance) const {
 void Relay::open_or_close(Entrance& entrance) {
   const std::vector<std::string> cut_off = rules_.cut_off_clients(entrance.route);
   const auto is_available = [this](const Endpoint& server) { return available_.contains(server.node); };
-  if (cut_off.empty() && std::ranges::none_of(entrance.route.servers, is_available)) return entrance.listener.reset();
+  if (cut_off.empty() && std::ranges::none_of(entrance.route.servers, is_available)) {
+    if (entrance.listener) entrance.closed_at = loop_.now();
+    return entrance.listener.reset();
+  }
   if (!entrance.listener) {
     Result<std::unique_ptr<Listener>> listener = context_.sockets.listen(
         entrance.route.entrance,
         [this, &entrance](const SocketPointer& socket, const Endpoint& peer) { accept(entrance, socket, peer); });
+    // A process that is being started holds a copy of the old listener until it executes its program.
+    if (!listener && entrance.closed_at && loop_.now() < *entrance.closed_at + kLongestStart) {
+      loop_.call_at(loop_.now() + kListenRetry, [this, &entrance] { open_or_close(entrance); });
+      return;
+    }
     // The node's own server came first, and keeps its port also while it restarts.
     if (!listener && entrance.route.local && entrance.route.entrance.port < kLowestOutgoingPort)
       return entrance.route.servers.clear();

@@ -96,6 +96,7 @@ class Relay {
     Route route;
     std::unique_ptr<Listener> listener = {};
     size_t next_server = 0;
+    std::optional<Time> closed_at = {};  ///< of its last listener
   };
 
   const Endpoint* choose_server(Entrance& entrance) const;
