@@ -6,6 +6,7 @@
 #include "faults/forget_connections.h"
 #include "faults/kafka_errors.h"
 #include "real/search/generator.h"
+#include "real/spec/application.h"
 
 namespace wavetank::real {
 namespace {
@@ -189,8 +190,8 @@ class StepFaults {
                      fmt::format("all connections of {} are reset at {}", client_, moment.text()),
                      {{"reset", moment.trigger(), "reset_connections", {{"link", {moment.target()}}}}}});
     // The client is then certainly waiting. Kafka's clients time out, which the held replies test.
-    if (const Moment reply{step, true};
-        !step.parsed && step.is_steady() && !step.reply.empty() && maker_.table.scope().isolated)
+    const bool can_die_silently = maker_.table.scope().isolated && application_of(subject_.scenario) != nullptr;
+    if (const Moment reply{step, true}; !step.parsed && step.is_steady() && !step.reply.empty() && can_die_silently)
       maker_.add_at(reply, column::kReset,
                     {group,
                      fmt::format("the connections of {} die silently at {}", client_, reply.text()),
