@@ -61,6 +61,17 @@ std::set<std::string> selected_roles(const faults::Fault& fault, std::string_vie
 
 bool is_kafka_role(const std::string& role) { return is_broker_or_controller(kind_of_role(role)); }
 
+/// Whether it is a partition that leaves all of Kafka's servers connected with each other.
+bool only_cuts_off_clients(faults::Fault fault, const Roster& roster) {
+  const std::vector<std::string> groups = argument(fault, "groups");
+  if (groups.size() != 2 || groups[0] == "rest" || groups[1] == "rest") return false;
+  const auto roles_in = [&](const std::string& group) {
+    fault.arguments = {{"groups", {group}}};
+    return selected_roles(fault, "groups", roster);
+  };
+  return std::ranges::none_of(roles_in(groups[0]), is_kafka_role) && !roles_in(groups[1]).contains("controller");
+}
+
 /// "" if no step has this name.
 std::string_view api_of(const std::string& name, const Setup& setup) {
   for (const std::span<const ProtocolStep> steps : {std::span<const ProtocolStep>(setup.steps), native_steps()})
@@ -204,7 +215,7 @@ bool are_pairs(const std::vector<std::string>& items) {
 
 bool may_disturb_kafka(const faults::FaultPlan& plan, const Roster& roster) {
   return std::ranges::any_of(plan.faults, [&](const faults::Fault& fault) {
-    if (argument(fault, "groups") == std::vector<std::string>{"workers", "brokers"}) return false;
+    if (only_cuts_off_clients(fault, roster)) return false;
     return fault.kind == "limit_bandwidth" ||
            std::ranges::any_of(selected_roles(fault, fault.kind == "partition" ? "groups" : "nodes", roster),
                                is_kafka_role);

@@ -6,6 +6,8 @@
 #include <map>
 #include <tuple>
 
+#include "real/run/machines.h"
+
 namespace wavetank::real {
 namespace {
 
@@ -26,6 +28,10 @@ void order_by_rank(std::vector<Trial>& trials) {
   for (auto& [place, trial] : ordered) trials.push_back(std::move(trial));
 }
 
+/// To a client, a broker's power failure or disk error looks much like its loss. Yet these would need a second
+/// replicated cluster, whose start and restarts cost more than all faults of the workers.
+bool tests_only_brokers(const Trial& trial) { return trial.shape.own_brokers && has_disk_faults(trial.faults); }
+
 class QuickSet {
  public:
   /// The trials of `set` are in the order of their ranks.
@@ -36,7 +42,7 @@ class QuickSet {
   /// Indices of the trials, in the order in which they are tried.
   std::vector<size_t> choose() {
     for (size_t i = 0; i < trials_.size() && chosen_.size() < kMostLikelyTrials; ++i)
-      if (trials_[i].rank == kFirst) take(i);
+      if (trials_[i].rank == kFirst && !tests_only_brokers(trials_[i])) take(i);
     for (size_t i = 0; i < trials_.size(); ++i)
       if (trials_[i].always_quick) take(i);
     while (const std::optional<size_t> next = widest()) take(*next);
@@ -65,6 +71,7 @@ class QuickSet {
     std::tuple<int, bool, bool> best_worth(0, true, true);
     for (size_t i = 0; i < trials_.size(); ++i) {
       const Trial& trial = trials_[i];
+      if (tests_only_brokers(trial)) continue;
       const int news = (rows_.contains(trial.cell.target) ? 0 : 1) + (columns_.contains(column_of(trial)) ? 0 : 1);
       const std::tuple worth(news, !is_slow(trial), !trial.shape.own_brokers);
       if (worth <= best_worth) continue;

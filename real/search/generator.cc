@@ -62,6 +62,7 @@ FaultSet generate_faults(const SearchSubject& subject, const SearchScope& scope,
   for (const Profile* program : subject.profile.each_program()) add_step_faults(subject, {table, *program});
   for (const Profile& service : subject.profile.services) add_step_faults(subject, {table, service});
   for (const Profile* program : subject.profile.each_program()) add_ownership_faults(subject, {table, *program});
+  for (const Profile* program : subject.profile.each_program()) add_backlog_faults(subject, {table, *program});
   add_link_faults(subject, table);
   for (const FaultAdapter* adapter : fault_adapters()) adapter->add_trials(subject, table);
 

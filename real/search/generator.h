@@ -4,6 +4,7 @@
 //   each step       x  lost, late, reset, errors, signals before and after             (step_faults.cc)
 //   each program    x  a silent death of its connections                               (link_faults.cc)
 //   each change     x  while idle, while busy, while a peer is slow                    (ownership_faults.cc)
+//   each consumer   x  kill, SIGTERM and a handover amid a backlog                     (backlog_faults.cc)
 //   a deploy        x  stop and start, rolling, kill, rollback                         (deploy_faults.cc)
 //   each input      x  a record that is cut short, empty, incomplete, or too large     (bad_record_faults.cc)
 //
@@ -18,6 +19,11 @@
 #include "wavetank/random.h"
 
 namespace wavetank::real {
+
+/// Far below any timeout, and long enough for a batch to be unfinished when its owner changes.
+inline constexpr Duration kSlowReply = 300_ms;
+/// The others have noticed a new or a missing member by then, and have taken up their new work.
+inline constexpr Duration kHandover = 7_s;
 
 /// How far a search goes.
 enum class SearchDepth : uint8_t { kQuick, kStandard };
@@ -42,5 +48,7 @@ void add_bad_record_faults(const SearchSubject& subject, FaultTable& table);
 void add_link_faults(const SearchSubject& subject, FaultTable& table);
 void add_step_faults(const SearchSubject& subject, const TrialMaker& maker);
 void add_ownership_faults(const SearchSubject& subject, const TrialMaker& maker);
+/// Needs the rows of the nodes and of the changes of ownership.
+void add_backlog_faults(const SearchSubject& subject, const TrialMaker& maker);
 
 }  // namespace wavetank::real

@@ -10,12 +10,8 @@
 namespace wavetank::real {
 namespace {
 
-/// Far below any timeout, and long enough for a batch to be unfinished when its owner changes.
-constexpr Duration kSlowReply = 300_ms;
 /// Replies are slow for so long before a change, so that work has queued up.
 constexpr Duration kSlowLead = 1500_ms;
-/// The others have noticed a new or a missing member by then, and have taken up their new work.
-constexpr Duration kHandover = 7_s;
 
 class OwnershipFaults {
  public:

@@ -8,6 +8,7 @@
 #include "real/measurement.h"
 #include "real/record/flow.h"
 #include "real/search/adapter.h"
+#include "real/search/in_flight.h"
 #include "real/search/service_steps.h"
 
 namespace wavetank::real {
@@ -83,6 +84,7 @@ Profile joint_profile(const Record& fault_free, const Record& burst, Duration fa
                           seconds_of(std::max(fault_free.ending.input_ended - Time{}, 1_s)),
                   .capacity = capacity_in(burst),
                   .startup = worker_startup(fault_free).value_or(2_s)};
+  profile.amid_backlog = time_amid_backlog(burst);
   for (const FaultAdapter* adapter : fault_adapters()) adapter->read_steps(fault_free, profile);
   for (Profile::Step& step : steps_of_services(fault_free, &RecordedNode::is_program))
     profile.steps.push_back(std::move(step));

@@ -73,6 +73,7 @@ struct Profile {
   /// The services that pass input on, to their own members or to other servers.
   std::vector<Profile> services = {};
   std::vector<Role> roles = {};
+  Duration amid_backlog = {};  ///< as time_amid_backlog()
 
   /// Null if the workers never took it.
   const Step* step(std::string_view name) const;

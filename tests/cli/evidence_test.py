@@ -32,6 +32,16 @@ class SilentConnections(RealProcesses):
                          "keepalive would send .* about (1 h 59|2 h|119|120)")
 
 
+class RestartedClusters(RealProcesses):
+    def test_all_members_of_a_service_can_restart_at_once(self):
+        faults = [{"at": f"{second}s", "power_off": "peers", "restart_after": "200ms"} for second in range(1, 6)]
+        scenario = shop(faults=faults)
+        scenario["services"]["peers"] = {"command": ["python3", "-S", "-m", "http.server", "7001"], "port": 7001,
+                                         "count": 3}
+        run = self.results(0, scenario)["runs"][-1]
+        self.assertEqual([each["touched"] > 0 for each in run["ledger"]], [True] * 5)
+
+
 class HiddenIds(RealProcesses):
     """The law: a mistake that the quick set finds is also found if its messages hide their ids."""
 

@@ -6,7 +6,10 @@
 #include <algorithm>
 #include <set>
 
+#include "real/run/machines.h"
+#include "real/run/problems.h"
 #include "real/search/agenda.h"
+#include "real/search/in_flight.h"
 #include "real/spec/application.h"
 #include "reports/coverage_table.h"
 #include "scenarios/suite/real_search.h"
@@ -94,9 +97,62 @@ TEST(Generator, the_quick_set_begins_the_whole_one_and_touches_each_row_and_kind
       EXPECT_EQ(quick.trials[i].description, whole.trials[i].description);
       touched.insert({quick.trials[i].cell.target, quick.trials[i].cell.kind});
     }
-    for (const Trial& trial : whole.trials)
-      EXPECT_TRUE(touched.contains(trial.cell.target) && touched.contains(trial.cell.kind)) << trial.description;
+    for (const Trial& trial : whole.trials) {
+      const bool hits_disk_of_broker = trial.shape.own_brokers && has_disk_faults(trial.faults);
+      EXPECT_TRUE(hits_disk_of_broker || (touched.contains(trial.cell.target) && touched.contains(trial.cell.kind)))
+          << trial.description;
+    }
   }
+}
+
+TEST(Generator, the_quick_set_starts_only_one_replicated_cluster) {
+  const FaultSet quick = generate_faults(transactional_subject(), {.virtual_time = true}, SearchDepth::kQuick);
+  EXPECT_FALSE(trial_named(quick.trials, "broker-1 loses power between steps").standard);
+  EXPECT_TRUE(trial_named(quick.trials, "the transaction coordinator is lost").standard);
+}
+
+TEST(Generator, a_worker_is_cut_off_in_the_cluster_of_the_other_faults) {
+  const SearchSubject subject = transactional_subject();
+  const auto needs_own_controller = [&](const std::string& description) {
+    const scenarios::Scenario scenario = scenario_with(subject, trial_named(trials_of(subject), description), 10_s);
+    const ApplicationRun run;
+    return may_disturb_kafka(scenario.faults, application_experiment(scenario, run)->setup().roster);
+  };
+  EXPECT_FALSE(needs_own_controller("a worker is cut off from the brokers beyond its session"));
+  EXPECT_TRUE(needs_own_controller("broker-1 is cut off for 11s"));
+  EXPECT_TRUE(needs_own_controller("every broker is cut off for 5s"));
+}
+
+TEST(Generator, the_quick_set_of_a_consumer_has_a_kill_a_stop_and_a_handover_amid_a_backlog) {
+  for (const auto& [subject, prefix] :
+       {std::pair(transactional_subject(), ""), std::pair(task_queue_subject(), "in tasks, ")}) {
+    const FaultSet quick = generate_faults(subject, {}, SearchDepth::kQuick);
+    for (const char* fault :
+         {"is killed while it works", "gets SIGTERM while it works", "shuts down while the others work"}) {
+      const Trial trial = trial_named(quick.trials, fmt::format("{}a worker {} off a backlog", prefix, fault));
+      EXPECT_TRUE(trial.standard && trial.fast) << trial.description;
+      EXPECT_EQ(trial.faults.front().kind, "hold");
+    }
+  }
+}
+
+TEST(Generator, work_in_flight_is_measured_at_the_delivery_that_leaves_most) {
+  Record burst{{.nodes = {{"worker-1", "worker"}, {"queue-1", "queue"}}}};
+  Stream& done = burst.streams.emplace_back(Stream{"done", Stream::Kind::kFiles});
+  const auto deliver = [&](Duration at, uint32_t count, Duration for_each) {
+    Exchange& delivery = burst.exchanges.emplace_back(
+        Exchange{.at = Time{} + at, .client = 0, .server = 1, .api = "service", .reply = true});
+    for (uint32_t number = 1; number <= count; ++number) {
+      delivery.inputs.push_back(static_cast<uint32_t>(burst.input.size()));
+      burst.input.push_back({.topic = "orders"});
+      done.records.push_back({.written = Time{} + at + for_each * number});
+    }
+  };
+  EXPECT_EQ(time_amid_backlog(burst), 0_s);
+  deliver(1_s, 2, 100_ms);
+  deliver(2_s, 40, 10_ms);
+  deliver(3_s, 5, 100_ms);
+  EXPECT_EQ(time_amid_backlog(burst), 60_ms);
 }
 
 TEST(Generator, any_broker_gets_faults_at_its_publish_delivery_and_acknowledgement) {

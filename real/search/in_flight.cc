@@ -1,0 +1,48 @@
+// Results need not name their input, so work in flight is the share of the input that was delivered, less the share of
+// the results that was written.
+#include "real/search/in_flight.h"
+
+#include <algorithm>
+#include <set>
+
+#include "real/record/steps.h"
+
+namespace wavetank::real {
+namespace {
+
+/// A backlog that a trial builds has at least twice as many records.
+constexpr ptrdiff_t kFirstResultsOfBacklog = 12;
+
+std::vector<Time> times_of_results(const Record& record) {
+  std::vector<Time> times;
+  for (const Stream& stream : record.streams)
+    for (const StoredRecord& each : stream.records)
+      if (const Time time = std::min(each.written, each.seen);
+          stream.kind != Stream::Kind::kInput && stream.reference == 0 && time != Time::never())
+        times.push_back(time);
+  std::ranges::sort(times);
+  return times;
+}
+
+}  // namespace
+
+Duration time_amid_backlog(const Record& burst) {
+  const std::vector<Time> results = times_of_results(burst);
+  std::set<uint32_t> delivered;
+  ptrdiff_t most = 0;
+  Duration amid;
+  for (const InputStep& step : steps_of(burst)) {
+    if (step.kind != InputStep::Kind::kDeliver || !burst.header.nodes[step.node].is_program()) continue;
+    delivered.insert(step.inputs.begin(), step.inputs.end());
+    const auto next = std::ranges::upper_bound(results, step.at);
+    if (next == results.end()) break;
+    const ptrdiff_t written = (next - results.begin()) * std::ssize(burst.input) / std::ssize(results);
+    if (std::ssize(delivered) - written <= most) continue;
+    most = std::ssize(delivered) - written;
+    // Half of the time, because a program may write all of these results at once.
+    amid = (next[std::min(kFirstResultsOfBacklog, results.end() - next) - 1] - step.at) / 2;
+  }
+  return amid;
+}
+
+}  // namespace wavetank::real
