@@ -63,7 +63,9 @@ real_short() {
 real_recipes() {
   with_recipe_examples || return
   step "the recipes and their examples" env PYTHONPATH="$recipe_libraries" python3 -B tests/real/recipes_test.py \
-    build/release/wavetank "$@"
+    build/release/wavetank "$@" || return
+  [ $# -gt 0 ] || step "the recipes' clients" env PYTHONPATH="$recipe_libraries" python3 -B \
+    tests/real/recipe_clients_test.py build/release/wavetank
 }
 
 # The arguments select cases.

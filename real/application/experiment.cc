@@ -160,7 +160,7 @@ class ApplicationExperiment final : public Experiment {
                                              service.ready,
                                              static_cast<uint16_t>(service.port),
                                              aliases_of(service)});
-      if (!service.has_process()) role.http = {service.status, service.reply};
+      if (!service.has_process()) role.http = {service.status, service.reply, service.routes};
       role.relayed = !role.http;
       apply_recipe(service, spec_.shared_directory(), setup);
       for (const ServiceTimeout& timeout : timeouts_of_service(service))
@@ -174,6 +174,7 @@ class ApplicationExperiment final : public Experiment {
       add_previous_version(ApplicationExperiment(previous_alone(), earlier).setup(), spec_, setup);
     }
     add_request_inputs(spec_, setup);
+    add_service_inputs(spec_, setup);
     setup.engine_faults.emplace_back(faults::kBadRecord);
     std::vector<Alias> taken = setup.kafka.aliases;
     for (RoleSetup& role : setup.roles) {

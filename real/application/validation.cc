@@ -7,6 +7,7 @@
 #include <cctype>
 #include <iterator>
 
+#include "env/escape.h"
 #include "io/records/database.h"
 #include "real/application/known_failures.h"
 #include "real/application/without_kafka.h"
@@ -14,6 +15,7 @@
 #include "real/run/problems.h"
 #include "real/run/virtual_date.h"
 #include "real/samples/request_input.h"
+#include "real/services/http_routes.h"
 #include "real/services/recipe.h"
 #include "real/spec/flink_files.h"
 #include "real/spec/versions.h"
@@ -158,11 +160,32 @@ class SpecReview {
   void check_input(const InputSpec& input) {
     check_topic({"inputs", input.name});
     for (SpecMistake& mistake : request_mistakes(spec_, input)) mistakes_.push_back(std::move(mistake));
+    if (!input.service.empty()) check_sending_service(input);
     if (input.partitions > kMostPartitions)
       add({"inputs", input.name, "partitions"}, fmt::format("partitions must be at most {}", kMostPartitions));
     if (input.records > kMostSentRecords) add({"inputs", input.name, "records"}, "records must be at most 10M");
     if (input.rate && input.rate->per_hour == 0) add({"inputs", input.name, "rate"}, "rate must be above 0/s");
     if (input.duplicate > Probability::never()) check_duplicates(input);
+  }
+
+  /// Null, with a mistake, if there is none of that name.
+  const ServiceSpec* find_service(const Path& path, const std::string& name) {
+    const auto service = std::ranges::find(spec_.services, name, &ServiceSpec::name);
+    if (service != spec_.services.end()) return &*service;
+    add(path, fmt::format("there is no service '{}'", name), "write a name from `services`");
+    return nullptr;
+  }
+
+  /// A recipe whose file cannot be read may have it.
+  static bool lacks_script(const ServiceSpec* service, std::string Recipe::*script) {
+    return service != nullptr && (service->use.empty() || (service->recipe && (*service->recipe.*script).empty()));
+  }
+
+  void check_sending_service(const InputSpec& input) {
+    const Path path{"inputs", input.name, "service"};
+    if (lacks_script(find_service(path, input.service), &Recipe::send))
+      add(path, fmt::format("the service {} has no recipe that sends to it", input.service),
+          "give the input a `command` that sends one record, or the recipe a `send` script");
   }
 
   void check_duplicates(const InputSpec& input) {
@@ -188,6 +211,11 @@ class SpecReview {
       add(path, "the service needs a `port` from 1 to 65535");
     if (service.status < 200 || service.status > 599)
       add({"services", service.name, "status"}, "status must be from 200 to 599");
+    if (!service.routes.empty() && !service.http) add(path, "`routes` needs `http: true`");
+    for (const std::string& route : service.routes)
+      if (!parse_http_route(route))
+        add({"services", service.name, "routes"}, fmt::format("'{}' is no route", escape::excerpt(route)),
+            R"(write METHOD PATH STATUS and any body, in quotes, as in 'GET /users/* 200 {"name": "Ada"}')");
     check_use(service);
     check_cluster(service);
     check_pairs({"services", service.name, "env"}, service.env);
@@ -253,6 +281,9 @@ class SpecReview {
     if (!output.service.empty()) check_reading_service(output);
     if (!output.query.empty() && output.database.empty() && output.service.empty())
       add(path, "`query` needs `database` or `service`");
+    if (!output.from.empty()) check_queue(output);
+    if (!output.is_store() && !(output.containing.empty() && output.fields.empty()))
+      add(path, "`containing` and `fields` need `file`, `service`, `database` or `command`");
     if (!output.env.empty() && !output.is_printed()) add(path, "`env` needs `command` or `service`");
     if (output.format != "auto" && !output.is_printed() && output.file.empty())
       add(path, "`format` needs `command` or `file`, or a `service`");
@@ -264,14 +295,29 @@ class SpecReview {
 
   void check_reading_service(const OutputSpec& output) {
     const Path path{"outputs", output.name, "service"};
-    const auto service = std::ranges::find(spec_.services, output.service, &ServiceSpec::name);
     if (!output.command.empty() || !output.database.empty() || !output.file.empty())
       add(path, "an output with `service` has no `database`, `file` or `command`");
-    if (service == spec_.services.end())
-      add(path, fmt::format("there is no service '{}'", output.service), "write a name from `services`");
-    else if (service->use.empty() || (service->recipe && service->recipe->read.empty()))
+    const ServiceSpec* const service = find_service(path, output.service);
+    if (!output.from.empty() && lacks_script(service, &Recipe::receive))
+      add(path, fmt::format("the service {} has no recipe that takes messages from it", output.service),
+          "write `query` in place of `from`, which reads a list, a stream or a table and leaves it as it is");
+    if (output.from.empty() && lacks_script(service, &Recipe::read))
       add(path, fmt::format("the service {} has no recipe that reads it", output.service),
           "give the output a `command` that prints its rows");
+  }
+
+  void check_queue(const OutputSpec& output) {
+    const Path path{"outputs", output.name, "from"};
+    if (output.service.empty()) return add(path, "`from` needs `service`");
+    if (!output.query.empty() || output.format != "auto") add(path, "an output with `from` has no `query` or `format`");
+    if (spec_.backlog) add(path, "with `backlog`, messages could come before Wavetank listens", "remove `backlog`");
+    for (const InputSpec& input : spec_.inputs)
+      if (input.service == output.service && (input.to.empty() ? input.name : input.to) == output.from)
+        add(path, fmt::format("the input {} is sent there, so the application reads those messages", input.name),
+            "name a queue to which the application only writes");
+    for (const OutputSpec& other : spec_.outputs)
+      if (&other < &output && other.service == output.service && other.from == output.from)
+        add(path, fmt::format("the output {} already takes those messages", other.name));
   }
 
   void check_location(const Path& path, const std::string& location, const char* limit) {

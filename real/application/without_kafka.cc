@@ -64,12 +64,12 @@ std::vector<SpecMistake> mistakes_without_kafka(const ApplicationSpec& spec) {
     if (input.is_topic())
       all.push_back({{"inputs", input.name},
                      fmt::format("the input {} is a topic, {}", input.name, kKafkaIsOff),
-                     "send it with `http` or `command`"});
+                     "send it with `http` or `command`, or to a `service`"});
   for (const OutputSpec& output : spec.outputs)
     if (needs_topic(spec, output))
       all.push_back({{"outputs", output.name},
                      fmt::format("the output {} is a topic, {}", output.name, kKafkaIsOff),
-                     "read it with `file`, `database` or `command`"});
+                     "read it with `file`, `database` or `command`, or from a `service`"});
   return all;
 }
 

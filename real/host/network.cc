@@ -144,6 +144,8 @@ void HostNetwork::route_namespaces() const {
                                 "route add default via 10.77.{0}.1\n",
                                 node, address_of(node)));
     within(node, drop_marked_packets);
+    // As in a container, a program may listen on any port. Linux before 4.11 lacks the setting.
+    within(node, [] { std::ignore = write_kernel_file("/proc/sys/net/ipv4/ip_unprivileged_port_start", "0"); });
     routing += fmt::format("address add 10.77.{0}.1/24 dev node{0}\nlink set node{0} up\n", node);
   }
   run_iproute("ip", routing, kPurpose);

@@ -22,6 +22,7 @@ namespace {
 
 /// A larger log loses what follows its first half, so that it keeps the start and the latest lines.
 constexpr off_t kLargestLog = off_t{20} << 20;
+constexpr Duration kFullPipePause = 5_ms;
 constexpr uid_t kNobody = 65534;
 constexpr std::string_view kAnnotation = "[wavetank] ";
 
@@ -36,16 +37,18 @@ std::string moved_path(const Sandbox& sandbox, const std::string& path) {
 
 class HostProcess final : public NodeProcess {
  public:
-  HostProcess(const Sandbox& sandbox, const Network& network, HostLoop& loop, const NodePlace& node,
-              ProcessOrder order);
+  HostProcess(const Sandbox& sandbox, const Network& network, HostLoop& loop, const NodePlace& node, ProcessOrder order,
+              std::set<pid_t>& interactive_sessions);
 
   void start() override;
   void signal(Signal signal) override;
   void erase_data() override;
   bool uses_port(uint16_t port) const override;
   void annotate(const std::string& text) override { write_log(fmt::format("{}{}\n", kAnnotation, text)); }
+  void write_input(std::string_view bytes) override;
 
  private:
+  void open_input();
   std::vector<pid_t> processes() const;
   void signal_all(int number) const;
   void reap();
@@ -62,6 +65,10 @@ class HostProcess final : public NodeProcess {
   std::string name_;
   ProcessOrder order_;
   Command& command_ = order_.command;
+  std::set<pid_t>& interactive_sessions_;  // of all nodes
+  io::Descriptor input_reader_;            // stays open, so that a write never raises SIGPIPE
+  io::Descriptor input_writer_;
+  std::string unwritten_;
   io::Descriptor output_reader_;
   io::Descriptor output_writer_;
   io::Descriptor log_;
@@ -74,8 +81,14 @@ class HostProcess final : public NodeProcess {
 };
 
 HostProcess::HostProcess(const Sandbox& sandbox, const Network& network, HostLoop& loop, const NodePlace& node,
-                         ProcessOrder order)
-    : sandbox_(sandbox), network_(network), loop_(loop), node_(node.id), name_(node.name), order_(std::move(order)) {
+                         ProcessOrder order, std::set<pid_t>& interactive_sessions)
+    : sandbox_(sandbox),
+      network_(network),
+      loop_(loop),
+      node_(node.id),
+      name_(node.name),
+      order_(std::move(order)),
+      interactive_sessions_(interactive_sessions) {
   std::vector<std::string>& variables = order_.variables;
   command_.unprivileged &= sandbox.user == 0;
   uid_map_ = fmt::format("{} 0 1", command_.unprivileged ? kNobody : sandbox.user);
@@ -113,11 +126,14 @@ void HostProcess::start() {
   for (std::string& word : words) arguments.push_back(word.data());
   arguments.push_back(nullptr);
   terminating_ = false;
+  if (order_.interactive) open_input();
+  interactive_sessions_.erase(session_);
   network_.within(node_, [&] {
     session_ = pid_ = ::fork();
     if (pid_ == 0) execute(arguments.data());
   });
   require(pid_ >= 0, "start " + name_);
+  if (order_.interactive) interactive_sessions_.insert(session_);
   const auto await_exit = [pid = pid_] {
     for (siginfo_t ignored{};
          ::waitid(P_PID, static_cast<id_t>(pid), &ignored, WEXITED | WNOWAIT) != 0 && errno == EINTR;)
@@ -125,6 +141,23 @@ void HostProcess::start() {
     return pid;
   };
   loop_.offload(await_exit, [this](pid_t pid) { report_exit(pid); });
+}
+
+/// Each start has a pipe of its own, because a process must not get what was meant for its predecessor.
+void HostProcess::open_input() {
+  std::array<int, 2> pipe{};
+  require(::pipe2(pipe.data(), O_CLOEXEC) == 0 && ::fcntl(pipe[1], F_SETFL, O_NONBLOCK) == 0,
+          "create the input of " + name_);
+  input_reader_ = io::Descriptor(pipe[0]);
+  input_writer_ = io::Descriptor(pipe[1]);
+  unwritten_.clear();
+}
+
+void HostProcess::write_input(std::string_view bytes) {
+  if (pid_ == 0 || unwritten_.append(bytes).empty()) return;
+  const ssize_t written = ::write(input_writer_.number(), unwritten_.data(), unwritten_.size());
+  unwritten_.erase(0, static_cast<size_t>(std::max<ssize_t>(written, 0)));
+  if (!unwritten_.empty()) loop_.call_at(loop_.now() + kFullPipePause, [this] { write_input({}); });
 }
 
 /// In a nested user namespace, the process has the user's ids and no power over the network.
@@ -138,7 +171,7 @@ bool HostProcess::enter_node() const {
 
 void HostProcess::execute(char* const* arguments) const {
   ::setsid();
-  ::dup2(::open("/dev/null", O_RDONLY), STDIN_FILENO);
+  ::dup2(order_.interactive ? input_reader_.number() : ::open("/dev/null", O_RDONLY), STDIN_FILENO);
   ::dup2(output_writer_.number(), STDOUT_FILENO);
   ::dup2(output_writer_.number(), STDERR_FILENO);
   for (const int number : {SIGTERM, SIGINT, SIGXFSZ, SIGPIPE}) ::signal(number, SIG_DFL);
@@ -156,8 +189,13 @@ std::vector<pid_t> HostProcess::processes() const {
   if (session_ == 0) return found;
   if (pid_ != 0) found.push_back(pid_);
   struct stat node_namespace {};
-  const bool has_namespace = ::fstat(network_.namespace_of(node_), &node_namespace) == 0;
+  const bool has_namespace = !order_.interactive && ::fstat(network_.namespace_of(node_), &node_namespace) == 0;
+  std::set<pid_t> interactive;
   for (const ProcessEntry& each : descendants_of(::getppid())) {
+    if (has_namespace && (interactive_sessions_.contains(each.session) || interactive.contains(each.parent))) {
+      interactive.insert(each.pid);
+      continue;
+    }
     struct stat other {};
     const bool belongs = has_namespace ? ::stat(fmt::format("/proc/{}/ns/net", each.pid).c_str(), &other) == 0 &&
                                              other.st_ino == node_namespace.st_ino
@@ -256,7 +294,7 @@ std::string expand_variables(std::string_view text, const std::vector<std::strin
 }
 
 std::unique_ptr<NodeProcess> HostProcesses::create(const NodePlace& node, ProcessOrder order) {
-  return std::make_unique<HostProcess>(sandbox_, network_, loop_, node, std::move(order));
+  return std::make_unique<HostProcess>(sandbox_, network_, loop_, node, std::move(order), interactive_sessions_);
 }
 
 }  // namespace wavetank::real

@@ -1,6 +1,9 @@
 // HostProcesses: the nodes' processes on this machine, with their folders and log files.
 #pragma once
 
+#include <sys/types.h>
+
+#include <set>
 #include <string>
 #include <vector>
 
@@ -25,6 +28,7 @@ class HostProcesses final : public Processes {
   const Sandbox& sandbox_;
   const Network& network_;
   HostLoop& loop_;
+  std::set<pid_t> interactive_sessions_;
 };
 
 }  // namespace wavetank::real

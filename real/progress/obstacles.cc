@@ -71,6 +71,11 @@ class EndReview {
     const JobState job = activity_.tracker().job();
     if (job.failure) return job.failure;
     if (std::optional<Obstacle> found = stopped_process()) return found;
+    if (!survey_.awaited_service.empty())
+      return Obstacle{.text = survey_.waiting_requests,
+                      .node = survey_.awaited_server,
+                      .blame = Blame::kService,
+                      .service = survey_.awaited_service};
     if (!survey_.waiting_requests.empty()) return Obstacle{survey_.waiting_requests, survey_.awaited_server};
     if (has_finished() || job.finished) return unfinished_output(survey_);
     if (std::optional<Obstacle> found = absent_worker(activity_, survey_.absent, period_)) return found;

@@ -31,5 +31,37 @@ read: |
   case $1 in *[[:space:]]*) ;; *) set -- "SELECT * FROM $1" ;; esac
   exec mariadb --no-defaults --default-character-set=utf8mb4 --protocol tcp -h "$WAVETANK_HOST" -P "$WAVETANK_PORT" test -e "$1"
 format: tsv
+# The target is a table, whose columns take the JSON members of their names, or a statement with the record's text in @record.
+send: |
+  hex() { printf %s "$1" | od -An -v -tx1 | tr -d ' \n'; }
+  case $1 in
+    *[[:space:]]*) prepare="PREPARE send FROM CONVERT(x'$(hex "$1")' USING utf8mb4);" execute="EXECUTE send;" ;;
+    *) case $1 in *.*) ;; *) set -- "test.$1" ;; esac
+      execute="EXECUTE compose; EXECUTE IMMEDIATE @statement;"
+      prepare=$(cat <<END
+  SET group_concat_max_len = 1073741824, @database = CONVERT(x'$(hex "${1%%.*}")' USING utf8mb4),
+      @table = CONVERT(x'$(hex "${1#*.}")' USING utf8mb4);
+  SET @target = CONCAT('\`', REPLACE(@database, '\`', '\`\`'), '\`.\`', REPLACE(@table, '\`', '\`\`'), '\`');
+  EXECUTE IMMEDIATE CONCAT('SELECT 1 FROM ', @target, ' LIMIT 0');
+  PREPARE compose FROM "
+    SELECT CONCAT('INSERT INTO ', @target, ' SET ', COALESCE(GROUP_CONCAT(
+             '\`', REPLACE(name, '\`', '\`\`'), '\` = ',
+             IF(JSON_TYPE(member) IN ('NULL', 'BOOLEAN'), member, QUOTE(JSON_UNQUOTE(member)))),
+             '\`any field of the record\` = 0'))
+    INTO @statement
+    FROM (SELECT column_name AS name, JSON_EXTRACT(@record, CONCAT('\$.', JSON_QUOTE(column_name))) AS member
+          FROM information_schema.columns WHERE table_schema = @database AND table_name = @table) AS members
+    WHERE member IS NOT NULL";
+  END
+      ) ;;
+  esac
+  {
+    printf "%s\nSELECT 'ready';\n" "$prepare"
+    stdbuf -oL sed "s/.*/SET @record = CONVERT(x'&' USING utf8mb4); $execute SELECT 'ok';/"
+  } | {
+    mariadb --no-defaults --default-character-set=utf8mb4 --protocol tcp -h "$WAVETANK_HOST" -P "$WAVETANK_PORT" \
+      --batch --skip-column-names --unbuffered --skip-reconnect test 2>&1 || echo failed
+  } | stdbuf -oL grep -E '^(ready$|ok$|failed$|ERROR)'
+encoding: hex
 timeouts:
   wait_timeout: {default: 8h}

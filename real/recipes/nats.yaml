@@ -82,5 +82,45 @@ read: |
       sequence = reply["message"]["seq"]
       sys.stdout.buffer.write(base64.b64decode(reply["message"].get("data", "")).rstrip(b"\n") + b"\n")
   END
+# The target is a subject that a stream of JetStream stores, because only a stream confirms a message.
+send: |
+  cat >"$TMPDIR/send.py" <<'END'
+  import json, os, select, socket, sys
+  server = socket.create_connection((os.environ["WAVETANK_HOST"], os.environ["WAVETANK_PORT"]))
+  lines = server.makefile("rb")
+  inbox = "_INBOX." + os.urandom(8).hex()
+  server.sendall(f'CONNECT {{"verbose":false}}\r\nSUB {inbox} 1\r\n'.encode())
+
+  def take_line():
+      line = lines.readline()
+      if not line or line.startswith(b"-ERR"):
+          sys.exit(line.decode() or "NATS closed the connection")
+      if line.startswith(b"PING"):
+          server.sendall(b"PONG\r\n")
+      return line
+
+  def request(subject, body, member):
+      """A plain subscriber may answer too, so the reply is the first one with `member`."""
+      server.sendall(f"PUB {subject} {inbox} {len(body)}\r\n".encode() + body + b"\r\n")
+      while True:
+          if (line := take_line()).startswith(b"MSG"):
+              payload = lines.read(int(line.split()[-1]) + 2)
+              if payload.startswith(b"{") and b'"error":' in payload:
+                  sys.exit(payload.decode())
+              if f'"{member}":'.encode() in payload:
+                  return json.loads(payload)[member]
+
+  if not request("$JS.API.STREAM.NAMES", json.dumps({"subject": sys.argv[1]}).encode(), "streams"):
+      sys.exit(f"no stream stores the subject {sys.argv[1]}")
+  print("ready")
+  while True:
+      if server in select.select([server, sys.stdin], [], [])[0]:
+          take_line()
+      else:
+          request(sys.argv[1], bytes.fromhex(input()), "seq")
+          print("ok")
+  END
+  exec python3 -ISu "$TMPDIR/send.py" "$1"
+encoding: hex
 timeouts:
   ping_interval: {default: 2min, times: 3}

@@ -32,6 +32,24 @@ read: |
   case $1 in *[[:space:]]*) set -- "(${1%;})" ;; esac
   export PGCLIENTENCODING=UTF8
   exec psql -XAt -h "$WAVETANK_HOST" -p "$WAVETANK_PORT" -U postgres -c "SELECT to_jsonb(wavetank_row) FROM $1 wavetank_row"
+# The target is a table, whose columns take the JSON members of their names, or a statement with the record's text in $1.
+send: |
+  export PGCLIENTENCODING=UTF8
+  record="convert_from(decode('&', 'hex'), 'UTF8')"
+  case $1 in
+    *[[:space:]]*) prepare="PREPARE send(text) AS ${1%;};" execute="EXECUTE send($record);" ;;
+    *) execute="EXECUTE send($record) \\\\gexec" prepare="
+      PREPARE send(text) AS
+      SELECT format('INSERT INTO %s (%s) SELECT %2\$s FROM json_populate_record(NULL::%1\$s, %3\$L)', :'table'::regclass,
+                    coalesce(string_agg(quote_ident(attname), ', '), '\"any field of the record\"'), \$1)
+      FROM pg_attribute
+      WHERE attrelid = :'table'::regclass AND attnum > 0 AND jsonb_exists(\$1::jsonb, attname);" ;;
+  esac
+  { printf '%s\n\\echo ready\n' "$prepare"; stdbuf -oL sed "s/.*/$execute\\n\\\\echo ok/"; } | {
+    psql -Xq -o /dev/null -v ON_ERROR_STOP=1 -v VERBOSITY=terse -v table="$1" -h "$WAVETANK_HOST" -p "$WAVETANK_PORT" \
+      -U postgres || echo failed
+  }
+encoding: hex
 timeouts:
   idle_in_transaction_session_timeout: {unit: 1ms}
   idle_session_timeout: {unit: 1ms}

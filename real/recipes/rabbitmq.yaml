@@ -34,6 +34,119 @@ read: |
     $1 == ENVIRON["QUEUE"] { print "queue\tmessages"; print; found = 1 }
     END { if (!found) { print "RabbitMQ has no queue " ENVIRON["QUEUE"] >"/dev/stderr"; exit 1 } }'
 format: tsv
+# The target is a queue, or `exchange NAME` with any routing key after it. Both scripts use the server's own Erlang client.
+send: |
+  cat >"$TMPDIR/client" <<'END'
+  #!/usr/bin/env escript
+  -include_lib("amqp_client/include/amqp_client.hrl").
+  main([Target]) ->
+      logger:set_primary_config(level, none),
+      Setting = fun(Name, Default) -> list_to_binary(os:getenv("RABBITMQ_DEFAULT_" ++ Name, Default)) end,
+      try
+          {ok, Connection} = amqp_connection:start(#amqp_params_network{
+              host = os:getenv("WAVETANK_HOST"), port = list_to_integer(os:getenv("WAVETANK_PORT")),
+              username = Setting("USER", "guest"), password = Setting("PASS", "guest"),
+              virtual_host = Setting("VHOST", "/")}),
+          spawn(fun() -> monitor(process, Connection), receive Down -> fail(element(5, Down)) end end),
+          {ok, Channel} = amqp_connection:open_channel(Connection),
+          run(Channel, string:lexemes(unicode:characters_to_binary(Target), " "))
+      catch _:Error -> fail(Error)
+      end.
+  fail({{shutdown, {server_initiated_close, _, Text}}, _}) -> fail(Text);
+  fail(Text) when is_binary(Text) -> io:format("~s~n", [Text]), halt(1);
+  fail(Error) -> io:format("~0p~n", [Error]), halt(1).
+  run(Channel, [<<"exchange">>, Exchange | Key]) ->
+      amqp_channel:call(Channel, #'exchange.declare'{exchange = Exchange, passive = true}),
+      serve(Channel, Exchange, iolist_to_binary(lists:join(" ", Key)));
+  run(Channel, Words) ->
+      Queue = iolist_to_binary(lists:join(" ", Words)),
+      amqp_channel:call(Channel, #'queue.declare'{queue = Queue, passive = true}),
+      serve(Channel, <<>>, Queue).
+  serve(Channel, Exchange, Key) ->
+      amqp_channel:call(Channel, #'confirm.select'{}),
+      amqp_channel:register_return_handler(Channel, self()),
+      io:format("ready~n"),
+      publish(Channel, #'basic.publish'{exchange = Exchange, routing_key = Key, mandatory = true}).
+  publish(Channel, Method) ->
+      Body = binary:decode_hex(list_to_binary(string:chomp(io:get_line("")))),
+      Type = case Body of <<"{", _/binary>> -> <<"application/json">>; _ -> undefined end,
+      Properties = #'P_basic'{delivery_mode = 2, content_type = Type},
+      ok = amqp_channel:call(Channel, Method, #amqp_msg{props = Properties, payload = Body}),
+      amqp_channel:wait_for_confirms(Channel) =:= true orelse fail(<<"RabbitMQ rejected the message">>),
+      receive {#'basic.return'{}, _} -> fail(<<"the message was routed to no queue">>) after 0 -> io:format("ok~n") end,
+      publish(Channel, Method).
+  END
+  export ERL_LIBS="$(dirname "$(realpath "$(command -v rabbitmq-server)")")/../plugins" HOME="$TMPDIR" LC_ALL=C.UTF-8
+  ERL_FLAGS="+S 1 +SDcpu 1 +SDio 1 +sbwt none +sbwtdcpu none +sbwtdio none" exec escript "$TMPDIR/client" "$1"
+# The source is a queue, or `exchange NAME` with any binding keys after it, which gets a durable queue of Wavetank's own.
+# The script polls, so that it never counts as a consumer.
+receive: |
+  cat >"$TMPDIR/client" <<'END'
+  #!/usr/bin/env escript
+  -include_lib("amqp_client/include/amqp_client.hrl").
+  main([Target]) ->
+      logger:set_primary_config(level, none),
+      Setting = fun(Name, Default) -> list_to_binary(os:getenv("RABBITMQ_DEFAULT_" ++ Name, Default)) end,
+      try
+          {ok, Connection} = amqp_connection:start(#amqp_params_network{
+              host = os:getenv("WAVETANK_HOST"), port = list_to_integer(os:getenv("WAVETANK_PORT")),
+              username = Setting("USER", "guest"), password = Setting("PASS", "guest"),
+              virtual_host = Setting("VHOST", "/")}),
+          spawn(fun() -> monitor(process, Connection), receive Down -> fail(element(5, Down)) end end),
+          {ok, Channel} = amqp_connection:open_channel(Connection),
+          run(Channel, string:lexemes(unicode:characters_to_binary(Target), " "))
+      catch _:Error -> fail(Error)
+      end.
+  fail({{shutdown, {server_initiated_close, _, Text}}, _}) -> fail(Text);
+  fail(Text) when is_binary(Text) -> io:format("~s~n", [Text]), halt(1);
+  fail(Error) -> io:format("~0p~n", [Error]), halt(1).
+  run(Channel, [<<"exchange">>, Exchange | Keys] = Words) ->
+      Queue = iolist_to_binary(lists:join(" ", ["wavetank" | Words])),
+      Type = case lists:member($,, os:getenv("WAVETANK_MEMBERS")) of true -> <<"quorum">>; _ -> <<"classic">> end,
+      amqp_channel:call(Channel, #'queue.declare'{queue = Queue, durable = true,
+                                                  arguments = [{<<"x-queue-type">>, longstr, Type}]}),
+      [amqp_channel:call(Channel, #'queue.bind'{queue = Queue, exchange = Exchange, routing_key = Key})
+       || Key <- case Keys of [] -> [<<"#">>, <<>>]; _ -> Keys end],
+      io:format("ready~n"),
+      serve(Channel, Queue, 0);
+  run(Channel, Words) ->
+      Queue = iolist_to_binary(lists:join(" ", Words)),
+      depth(Channel, Queue),
+      io:format("ready~n"),
+      serve(Channel, Queue, 200).
+  depth(Channel, Queue) ->
+      case amqp_channel:call(Channel, #'queue.declare'{queue = Queue, passive = true}) of
+          #'queue.declare_ok'{consumer_count = 0, message_count = Depth} -> Depth;
+          _ -> refuse(Queue)
+      end.
+  refuse(Queue) ->
+      io:format("refused the application reads the queue ~s, so Wavetank takes nothing from it; name its exchange, "
+                "as in `from: exchange NAME`, or the output of the program that reads it~n", [Queue]),
+      halt(1).
+  % A program that polls is no consumer either, so the first messages must stay in the queue for a while.
+  watch(_, _, Depth, 0) -> Depth;
+  watch(Channel, Queue, Before, Looks) ->
+      timer:sleep(10),
+      Depth = depth(Channel, Queue),
+      Depth >= Before orelse refuse(Queue),
+      watch(Channel, Queue, Depth, Looks - 1).
+  serve(Channel, Queue, Looks) ->
+      "\n" = io:get_line(""),
+      Depth = depth(Channel, Queue),
+      Depth > 0 andalso take(Channel, Queue, watch(Channel, Queue, Depth, Looks)),
+      io:format("ok~n"),
+      serve(Channel, Queue, case Depth of 0 -> Looks; _ -> 0 end).
+  take(_, _, 0) -> ok;
+  take(Channel, Queue, Count) ->
+      {#'basic.get_ok'{delivery_tag = Tag, redelivered = Again}, #amqp_msg{payload = Body}} =
+          amqp_channel:call(Channel, #'basic.get'{queue = Queue}),
+      io:format("~s ~s~n", [case Again of true -> redelivered; _ -> message end, binary:encode_hex(Body)]),
+      amqp_channel:call(Channel, #'basic.ack'{delivery_tag = Tag}),
+      take(Channel, Queue, Count - 1).
+  END
+  export ERL_LIBS="$(dirname "$(realpath "$(command -v rabbitmq-server)")")/../plugins" HOME="$TMPDIR" LC_ALL=C.UTF-8
+  ERL_FLAGS="+S 1 +SDcpu 1 +SDio 1 +sbwt none +sbwtdcpu none +sbwtdio none" exec escript "$TMPDIR/client" "$1"
+encoding: hex
 timeouts:
   heartbeat: {default: 60s, times: 3}
   consumer_timeout: {default: 30min, unit: 1ms}

@@ -54,5 +54,29 @@ read: |
       database = database + 1
     until redis.pcall("SELECT", database).err
     return rows' 0 "$1"
+# The target is a list, or a command that takes the record as its last argument, such as `LPUSH jobs`. After `XADD KEY *`,
+# each member of a JSON record is a field. Its text is kept, because Lua would round a long number.
+send: |
+  case $1 in *[[:space:]]*) ;; *) set -- "RPUSH $1" ;; esac
+  script='
+    if ARGV[#ARGV - 1] == "*" then
+      local record = table.remove(ARGV)
+      if not record:find("^%s*{") or not pcall(cjson.decode, record) then
+        return redis.error_reply("the record is no JSON object, so name its field, as in XADD KEY * data")
+      end
+      local function blank(text) return ("_"):rep(#text) end
+      local outline = record:gsub("\\.", blank):gsub([["[^"]*"]], blank):gsub("{", " ", 1)
+      for first, colon, last in outline:gsub("%b{}", blank):gsub("%b[]", blank):gmatch("()_+%s*():[^,}]*()") do
+        local value = record:sub(colon + 1, last - 1):match("^%s*(.-)%s*$")
+        table.insert(ARGV, cjson.decode(record:sub(first, colon - 1)))
+        table.insert(ARGV, value:byte() == 34 and cjson.decode(value) or value)
+      end
+    end
+    redis.call(unpack(ARGV))
+    return "ok"'
+  command=$(printf "EVAL '%s' 0 %s" "$script" "$1" | tr '\n' ' ' | sed 's/[\\&|]/\\&/g')
+  { echo ECHO ready; stdbuf -oL sed 's/../\\x&/g; s|.*|'"$command"' "&"|'; } |
+    stdbuf -oL redis-cli -h "$WAVETANK_HOST" -p "$WAVETANK_PORT" 2>&1 | stdbuf -oL sed -E '/^(ok|ready)$/!a failed'
+encoding: hex
 timeouts:
   timeout: {}

@@ -145,10 +145,10 @@ struct RecordedNode {
   bool is_program() const { return kind() == NodeKind::kProgram; }
 };
 
-/// An input record that was an HTTP request or the run of a command.
+/// An input record that was an HTTP request, the run of a command, or a send to a service.
 struct InputRequest {
   uint64_t number = 0;         ///< among those of its input, from 1
-  NodeId server = kNoNode;     ///< kNoNode for a command
+  NodeId server = kNoNode;     ///< kNoNode unless it is an HTTP request
   Time began = Time::never();  ///< never: it still waits for its turn or for a connection
   Time ended = Time::never();
 };
@@ -224,6 +224,7 @@ struct ProgressSurvey {
   std::string waiting_requests = {};  ///< which input the application has not answered, and why
   NodeId awaited_server = kNoNode;
   std::vector<std::string> unreplicated = {};  ///< the topics that have only one replica
+  std::string awaited_service = {};  ///< not empty: `waiting_requests` are Wavetank's own sends to this service
 };
 
 struct Ending {
@@ -389,7 +390,7 @@ BOOST_DESCRIBE_STRUCT(PartitionState, (), (partition, end, stable, read, data_en
 BOOST_DESCRIBE_STRUCT(GroupOffset, (), (group, partition, offset))
 BOOST_DESCRIBE_STRUCT(ProgressSurvey, (),
                       (at, input_complete, partitions, offsets, unanswered_groups, outage, absent, waiting_requests,
-                       awaited_server, unreplicated))
+                       awaited_server, unreplicated, awaited_service))
 BOOST_DESCRIBE_STRUCT(Ending, (), (input_ended, healed, caught_up, ended, survey))
 BOOST_DESCRIBE_STRUCT(StrictOutputs, (), (ordered, without_duplicates))
 BOOST_DESCRIBE_STRUCT(TopicSchema, (), (topic, text))

@@ -35,7 +35,10 @@ std::string keys_of_runs(const scenarios::Scenario& given) {
               .file = output.file,
               .command = output.command,
               .env = output.env,
-              .service = output.service};
+              .service = output.service,
+              .from = output.from,
+              .containing = output.containing,
+              .fields = output.fields};
   // Relative paths are the same in a reproducer, and in another checkout.
   return scenarios::write_scenario(scenario, std::filesystem::absolute(spec.directory));
 }

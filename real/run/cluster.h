@@ -90,6 +90,8 @@ class ProcessCluster final : public Cluster, private RelayRules {
   void forget(Observer* observer);
   /// Whether a process that got the shutdown signal has exited.
   bool has_shut_down(NodeId node) const { return nodes_.at(node).stopping && !nodes_[node].running; }
+  /// Whether it has got the shutdown signal since its latest start.
+  bool is_stopping(NodeId node) const { return nodes_.at(node).stopping; }
 
   std::span<const NodeSpec> nodes() const override { return specs_; }
   NodeState state(NodeId node) const override { return nodes_.at(node).state; }

@@ -87,6 +87,7 @@ void Deployment::start() {
   input_.write_early_input();
   options_.progress("starting the application");
   services_.start_application();
+  for (const std::unique_ptr<Output>& output : outputs_) output->await_start();
   input_.finish_preloading();
 }
 

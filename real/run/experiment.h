@@ -35,6 +35,8 @@ class InputSource {
 class Output {
  public:
   virtual ~Output() = default;
+  /// When the application is ready: returns once no result can be missed. May keep the run going while it waits.
+  virtual void await_start() {}
   /// A task of the loop from time 0 on. Must not block.
   virtual void poll() {}
   /// Adds what the application has yet to do for it.

@@ -72,6 +72,7 @@ void InputFeeder::write_early_input() {
 
 /// A client may fetch a whole table at once, so its commits count as progress too.
 void InputFeeder::finish_preloading() {
+  requests_.start_clients();
   application_ready_ = true;
   if (!preloads()) return;
   const Time deadline = site_.now() + site_.setup.ready_within;

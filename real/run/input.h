@@ -26,7 +26,8 @@ class InputFeeder {
   void poll();
   /// Before the application starts: writes the backlog, or the preloaded topics.
   void write_early_input();
-  /// When it is ready: sends the preloaded requests, and waits until it has worked off all preloaded input.
+  /// When it is ready: starts the services' clients, sends the preloaded requests, and waits until it has worked off
+  /// all preloaded input.
   void finish_preloading();
   const RequestSender& requests() const { return requests_; }
   const Duplicates& duplicates() const { return duplicates_; }

@@ -47,7 +47,14 @@ bool awaits_end_of_fault(const Record& record) {
 
 RequestSender::RequestSender(Site& site)
     : site_(site), node_(site.setup.roster.nodes_of("client").at(0)), connections_(site.setup.requests.size()) {
-  for (const RequestSetup& input : site.setup.requests) streams_.push_back({input.name, Stream::Kind::kInput});
+  for (const RequestSetup& input : site.setup.requests) {
+    if (input.client) senders_.try_emplace(streams_.size(), site, "client", *input.client);
+    streams_.push_back({input.name, Stream::Kind::kInput});
+  }
+}
+
+void RequestSender::start_clients() {
+  for (auto& [input, sender] : senders_) sender.await_start();
 }
 
 bool RequestSender::take(const InputRecord& record, InputEntry& entry) {
@@ -59,7 +66,9 @@ bool RequestSender::take(const InputRecord& record, InputEntry& entry) {
   stream->records.push_back({.partition = entry.partition, .offset = entry.offset, .value = record.value});
   entry.request = InputRequest{stream->records.size()};
   // A node runs one command at a time.
-  Client& client = site_.setup.requests[input].encode ? clients_[{input, record.partition}] : clients_[{0, -1}];
+  Client& client = site_.setup.requests[input].encode
+                       ? clients_[{input, senders_.contains(input) ? 0 : record.partition}]
+                       : clients_[{0, -1}];
   client.queue.push_back({input, site_.recorder.record().input.size(), record.value.value_or("")});
   return true;
 }
@@ -78,19 +87,30 @@ void RequestSender::describe_waiting(ProgressSurvey& survey) const {
   size_t waiting = 0;
   std::string problem;
   for (const auto& [key, client] : clients_) {
-    if (client.queue.empty()) continue;
+    if (client.queue.empty() || senders_.contains(client.queue.front().input)) continue;
     waiting += client.queue.size();
     survey.awaited_server = client.server;
     if (!client.problem.empty()) problem = ", and the latest " + client.problem;
   }
   if (waiting > 0)
     survey.waiting_requests = fmt::format("it has not taken {}{}", quantity(waiting, "request"), problem);
+  for (const auto& [key, client] : clients_) {
+    if (waiting > 0 || client.queue.empty()) continue;
+    const std::optional<ServiceClientSetup>& sender = site_.setup.requests[client.queue.front().input].client;
+    if (!sender) continue;
+    survey.awaited_service = sender->service;
+    survey.awaited_server = site_.setup.roster.nodes_of(sender->service).front();
+    survey.waiting_requests =
+        fmt::format("{} has not taken {}{}", sender->service, quantity(client.queue.size(), "input record"),
+                    client.problem.empty() ? "" : ", and Wavetank's client " + client.problem);
+  }
 }
 
 void RequestSender::poll() {
   if (!first_failure_.empty() &&
       std::ranges::none_of(site_.recorder.record().faults.ledger, &faults::LedgerEntry::started))
     site_.fail(first_failure_, failed_server_);
+  for (auto& [input, sender] : senders_) sender.poll();
   for (auto& [key, client] : clients_) {
     if (client.busy || client.queue.empty()) continue;
     if (client.backoff > 0_s && client.queue.size() <= kReservedRequests &&
@@ -98,6 +118,10 @@ void RequestSender::poll() {
       client.next_attempt = std::max(client.next_attempt, site_.world.loop.now() + kShortestRequestBackoff);
     if (const Duration wait = client.next_attempt - site_.world.loop.now(); wait > 0_s) {
       site_.wake_at(site_.now() + wait);
+      continue;
+    }
+    if (const auto sender = senders_.find(client.queue.front().input); sender != senders_.end()) {
+      send_to_service(client, sender->second);
       continue;
     }
     client.busy = true;
@@ -182,6 +206,19 @@ void RequestSender::run_command(Client& client) {
   site_.world.loop.call_at(site_.world.loop.now() + input.timeout, [&client, &process, entry = next.entry] {
     if (awaits(client, entry)) process->signal(NodeProcess::Signal::kKill);
   });
+}
+
+/// The record waits until the client has connected.
+void RequestSender::send_to_service(Client& client, ServiceClient& sender) {
+  if (!sender.is_ready()) {
+    client.problem = sender.problem();
+    return;
+  }
+  const RequestSetup& input = site_.setup.requests[client.queue.front().input];
+  client.busy = true;
+  request_of(client).began = site_.now();
+  sender.ask(input.encode(client.queue.front().value), input.timeout,
+             [this, &client](const std::string& error) { conclude(client, error); });
 }
 
 void RequestSender::conclude(Client& client, const std::string& error) {

@@ -1,4 +1,4 @@
-// RequestSender: the clients that send input by HTTP or by a command. They never repeat a request.
+// RequestSender: the clients that send input by HTTP, by a command or to a service. They never repeat a request.
 #pragma once
 
 #include <deque>
@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "real/run/service_client.h"
 #include "real/run/site.h"
 
 namespace wavetank::real {
@@ -18,6 +19,8 @@ class RequestSender {
   /// `site` must outlive the sender.
   explicit RequestSender(Site& site);
 
+  /// Returns when the client of each input to a service is ready.
+  void start_clients();
   /// Queues the record, which will be the next of Record::input as `entry`. False if its input is a topic.
   bool take(const InputRecord& record, InputEntry& entry);
   /// A task of the loop, once the application is ready. A request that fails before any fault is a set-up error.
@@ -55,6 +58,7 @@ class RequestSender {
   void send(Client& client, const SocketPointer& socket);
   void read_reply(Client& client, const SocketPointer& socket, size_t entry, const std::shared_ptr<HttpReply>& reply);
   void run_command(Client& client);
+  void send_to_service(Client& client, ServiceClient& sender);
   void conclude(Client& client, const std::string& error);
 
   Site& site_;
@@ -62,8 +66,10 @@ class RequestSender {
   std::vector<Stream> streams_;
   std::vector<size_t> connections_;                        // by input
   std::map<std::pair<size_t, int32_t>, int64_t> offsets_;  // by input and partition
-  std::map<std::pair<size_t, int32_t>, Client> clients_;   // likewise, but all commands share one
+  std::map<std::pair<size_t, int32_t>, Client>
+      clients_;  // likewise, but a service's input and all commands have one each
   std::map<size_t, std::unique_ptr<NodeProcess>> commands_;
+  std::map<size_t, ServiceClient> senders_;  // by input
   uint64_t acknowledged_ = 0;
   std::string first_failure_;
   NodeId failed_server_ = kNoNode;

@@ -29,6 +29,7 @@ struct Alias {
 struct HttpSetup {
   uint32_t status = 200;
   std::string reply;
+  std::vector<std::string> routes = {};  ///< as the scenario has them
 };
 
 /// Reads the log of one process line by line. Returns the text of an event, or "". It may add to earlier events.
@@ -72,14 +73,23 @@ struct KafkaSetup {
   std::vector<Alias> aliases = {};
 };
 
-/// An input that is sent by HTTP or by a command.
+/// A recipe's script that sends to its service, or receives from it.
+struct ServiceClientSetup {
+  std::string key;      ///< in the scenario: "inputs.orders"
+  std::string service;  ///< a role
+  Command command;
+  bool hex = false;  ///< records and messages are written in hexadecimal
+};
+
+/// An input that is sent by HTTP, by a command or by the client of a service.
 struct RequestSetup {
   std::string name;
-  Command command;  ///< without arguments: HTTP
+  Command command;  ///< that runs for each record; without arguments, there is none
   Duration timeout;
   std::string role = {};  ///< whose nodes serve HTTP on the role's port
-  /// The bytes of the HTTP request for a record's value.
+  /// The bytes of the HTTP request, or what `client` sends, for a record's value. Null for a command.
   std::function<std::string(const std::string&)> encode = {};
+  std::optional<ServiceClientSetup> client = {};
 };
 
 struct Setup {

@@ -11,6 +11,7 @@
 #include "env/text.h"
 #include "real/samples/field_text.h"
 #include "real/samples/fields.h"
+#include "real/samples/forms.h"
 #include "real/samples/input_id.h"
 
 namespace wavetank::real {
@@ -30,6 +31,7 @@ char separator_of_line(const std::string& value) {
 std::optional<FieldPlace> place_of_field(const std::string& value, const std::string& field) {
   if (!json_of_record(value).empty()) return find_json_field(value, field);
   if (has_control_bytes(value)) return std::nullopt;
+  if (std::optional<FieldPlace> place = find_form_field(value, field)) return place;
   size_t column = 1;
   if (field != kValueField && (!parse_option(field, column) || column == 0)) return std::nullopt;
   return find_cell(value, separator_of_line(value), column - 1);
@@ -99,6 +101,11 @@ void damage_field(const faults::BadRecordRequest& request, const FieldPlace& pla
         parent[name] = "text";
     });
   if (!removes) return place.replace(value, number_in(place.text) ? "text" : "99999993");
+  if (place.syntax == FieldPlace::Syntax::kFormValue) {
+    const size_t name = value.rfind('&', place.begin - 1) + 1;
+    value.erase(name > 0 ? name - 1 : 0, place.begin + place.size + 1 - name);
+    return;
+  }
   const size_t quotes = place.syntax == FieldPlace::Syntax::kQuotedCell ? 1 : 0;
   const size_t begin = place.begin - quotes;
   value.erase(begin > 0 ? begin - 1 : 0, place.size + 2 * quotes + 1);

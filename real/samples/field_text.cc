@@ -8,6 +8,7 @@
 #include <nlohmann/json.hpp>
 #include <vector>
 
+#include "env/text.h"
 #include "io/records/avro_schema.h"
 #include "io/records/text/csv_records.h"
 #include "io/records/text/json_text.h"
@@ -65,6 +66,10 @@ void FieldPlace::replace(std::string& record, std::string_view value) const {
   }
   if (syntax == Syntax::kAvroInteger) {
     record.replace(begin, size, records::encode_avro_long(std::strtoll(std::string(value).c_str(), nullptr, 10)));
+    return;
+  }
+  if (syntax == Syntax::kFormValue) {
+    record.replace(begin, size, percent_encoded(value));
     return;
   }
   const bool json = syntax == Syntax::kJsonString;

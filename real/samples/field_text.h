@@ -10,7 +10,7 @@
 namespace wavetank::real {
 
 struct FieldPlace {
-  enum class Syntax : uint8_t { kPlain, kJsonString, kJsonLiteral, kQuotedCell, kAvroString, kAvroInteger };
+  enum class Syntax : uint8_t { kPlain, kJsonString, kJsonLiteral, kQuotedCell, kAvroString, kAvroInteger, kFormValue };
   size_t begin = 0;  ///< inside any quotes
   size_t size = 0;
   std::string text;  ///< without escapes

@@ -14,6 +14,7 @@
 #include "io/records/json_tree.h"
 #include "io/records/text/csv_records.h"
 #include "real/kafka/wire.h"
+#include "real/samples/forms.h"
 
 namespace wavetank::real {
 namespace {
@@ -102,6 +103,20 @@ char column_separator(std::string_view line) {
   return ' ';
 }
 
+/// None unless the line has several, because one could be any text with an equals sign, such as base64.
+Fields fields_of_form(std::string_view line) {
+  Fields fields;
+  if (line.find('&') == std::string_view::npos) return fields;
+  for (const FormField& each : form_fields(line)) {
+    const FieldValue value = is_printable(each.place.text)
+                                 ? FieldValue{each.place.text}
+                                 : FieldValue{std::string(line.substr(each.place.begin, each.place.size))};
+    if (const auto [field, added] = fields.try_emplace(escape::valid_utf8(each.name), value); !added)
+      field->second.text.append(", ").append(value.text);
+  }
+  return fields;
+}
+
 /// Removes the first line from `text`, or several if a quoted cell spans them.
 Fields take_line_fields(std::string_view& text) {
   const std::string_view line = text.substr(0, text.find('\n'));
@@ -117,6 +132,7 @@ Fields take_line_fields(std::string_view& text) {
       fields.emplace(std::to_string(fields.size() + 1), FieldValue{std::move(value)});
     }
   }
+  if (fields.empty()) fields = fields_of_form(line);
   if (fields.empty()) fields[kValueField] = {std::string(line)};
   text.remove_prefix(std::min(size, text.size()));
   return fields;

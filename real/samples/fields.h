@@ -27,8 +27,8 @@ inline constexpr const char* kKeyField = "kafka.key";
 /// The name of a value that has no parts.
 inline constexpr const char* kValueField = "value";
 
-/// JSON is split by its paths, also where a string holds JSON. Other text is split into columns, which are named 1, 2
-/// and so on. Several lines are a list. Binary data is one field.
+/// JSON is split by its paths, also where a string holds JSON. A form of several fields is split by their names, and
+/// other text into columns, which are named 1, 2 and so on. Several lines are a list. Binary data is one field.
 Fields split_value(std::string_view value);
 /// Four or eight binary bytes are a big-endian integer, as Kafka's serializers write it.
 FieldValue scalar_value(std::string_view bytes);

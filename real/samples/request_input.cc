@@ -6,11 +6,8 @@
 #include <algorithm>
 #include <boost/algorithm/string/predicate.hpp>
 
-#include "env/escape.h"
 #include "env/text.h"
-#include "real/samples/fields.h"
-#include "real/world/abandon.h"
-#include "scenarios/text/request_text.h"
+#include "real/samples/record_template.h"
 
 namespace wavetank::real {
 namespace {
@@ -26,7 +23,8 @@ InputUrl parse_input_url(std::string_view url) {
     return {};
   url.remove_prefix(kScheme.size());
   const size_t path = std::min(url.find_first_of("/?"), url.size());
-  return {parse_alias(url.substr(0, path)).value_or(Alias()),
+  const std::string_view host = url.substr(0, path);
+  return {parse_alias(fmt::format("{}{}", host, mentions(host, ":") ? "" : ":80")).value_or(Alias()),
           (url.substr(path).starts_with('/') ? "" : "/") + std::string(url.substr(path))};
 }
 
@@ -42,41 +40,24 @@ std::string role_serving(const ApplicationSpec& spec, const Alias& address) {
   return {};
 }
 
-/// A line break in a field must not end its header.
-std::string without_control_bytes(const std::string& text) {
-  std::string plain;
-  for (const char c : text)
-    plain += static_cast<uint8_t>(c) < ' ' || c == '\x7f' ? percent_encoded({&c, 1}) : std::string(1, c);
-  return plain;
-}
-
-std::string in_url(const std::string& text) { return percent_encoded(text); }
-
-/// Replaces each `{FIELD}` by the record's value, as `spelled` writes it.
-std::string with_record_fields(std::string text, const std::string& value, std::string (*spelled)(const std::string&)) {
-  const std::vector<scenarios::FieldReference> references = scenarios::field_references_in(text);
-  const Fields fields = references.empty() ? Fields() : split_value(value);
-  for (auto each = references.rbegin(); each != references.rend(); ++each) {
-    // Only a bad record can lack the field, because the sample was checked.
-    text.replace(each->begin, each->size, fields.contains(each->name) ? spelled(fields.at(each->name).text) : "");
-  }
-  return text;
-}
-
-bool sets_http_header(const InputSpec& input, const std::string& name) {
-  return std::ranges::any_of(input.http_headers,
-                             [&](const std::string& each) { return boost::istarts_with(each, name + ":"); });
+std::optional<std::string> http_header_of(const InputSpec& input, const std::string& name) {
+  for (const std::string& header : input.http_headers)
+    if (boost::istarts_with(header, name + ":")) return header.substr(name.size() + 1);
+  return std::nullopt;
 }
 
 std::string http_request_for(const InputSpec& input, const std::string& value) {
   const InputUrl url = parse_input_url(input.http);
-  const std::string body = input.method == "GET" ? "" : value;
-  std::string text = fmt::format("{} {} HTTP/1.1\r\n", input.method, with_record_fields(url.target, value, in_url));
-  if (!sets_http_header(input, "Host")) text += fmt::format("Host: {}:{}\r\n", url.address.host, url.address.port);
-  if (!sets_http_header(input, "Content-Type") && !body.empty())
-    text += fmt::format("Content-Type: {}\r\n", body[0] == '{' || body[0] == '[' ? "application/json" : "text/plain");
+  const std::optional<std::string> stated_type = http_header_of(input, "Content-Type");
+  const std::string type = stated_type.value_or(content_type_of_body(input.body.empty() ? value : input.body));
+  std::string body = input.body.empty() ? value : fill_template(input.body, value, syntax_of_content_type(type));
+  if (input.method == "GET") body.clear();
+  std::string text =
+      fmt::format("{} {} HTTP/1.1\r\n", input.method, fill_template(url.target, value, TemplateSyntax::kUrl));
+  if (!http_header_of(input, "Host")) text += fmt::format("Host: {}:{}\r\n", url.address.host, url.address.port);
+  if (!stated_type && !body.empty()) text += fmt::format("Content-Type: {}\r\n", type);
   for (const std::string& header : input.http_headers)
-    text += with_record_fields(header, value, without_control_bytes) + "\r\n";
+    text += fill_template(header, value, TemplateSyntax::kHeader) + "\r\n";
   return fmt::format("{}Content-Length: {}\r\nConnection: close\r\n\r\n{}", text, body.size(), body);
 }
 
@@ -89,8 +70,15 @@ std::vector<SpecMistake> request_mistakes(const ApplicationSpec& spec, const Inp
     return wrong;
   };
   refuse(!input.http.empty() && !input.command.empty(), "command", "an input has either `http` or `command`");
+  refuse(!input.service.empty() && !(input.http.empty() && input.command.empty()), "service",
+         "an input with `service` has no `http` or `command`");
+  refuse(!input.to.empty() && input.service.empty(), "to", "`to` needs `service`");
+  refuse(!input.body.empty() && input.http.empty() && input.service.empty(), "body",
+         "`body` needs `http` or `service`");
+  refuse(!input.body.empty() && input.method == "GET", "body", "a GET has no body", "put the fields into the URL");
   refuse(spec.backlog && (!input.is_topic() || input.preload), "",
-         "`backlog` writes all input before the application starts, which rules out `http`, `command` and `preload`");
+         "`backlog` writes all input before the application starts, which rules out `http`, `command`, "
+         "`service` and `preload`");
   refuse(std::ranges::all_of(spec.inputs, &InputSpec::preload), "preload",
          "every input is preloaded, so none would flow during a fault", "leave `preload` out for one input");
   refuse(input.timeout <= 0_s || input.timeout > 3600_s, "timeout", "timeout must be above 0s and at most 1h");
@@ -101,11 +89,10 @@ std::vector<SpecMistake> request_mistakes(const ApplicationSpec& spec, const Inp
                header.find(": ") == std::string::npos || header.find_first_of("\r\n") != std::string::npos,
            "headers", "headers: write each item as \"NAME: VALUE\", in quotes");
   for (const char* name : {"Content-Length", "Transfer-Encoding", "Connection"})
-    refuse(sets_http_header(input, name), "headers", fmt::format("the header {} cannot be set", name));
+    refuse(http_header_of(input, name).has_value(), "headers", fmt::format("the header {} cannot be set", name));
   const Alias address = parse_input_url(input.http).address;
-  if (input.http.empty() ||
-      refuse(address.port == 0, "http", "`http` needs a URL with a port, and without TLS or a user",
-             "write http://HOST:PORT/PATH, such as http://localhost:8080/orders"))
+  if (input.http.empty() || refuse(address.port == 0, "http", "`http` needs a URL without TLS or a user",
+                                   "write http://HOST:PORT/PATH, such as http://localhost:8080/orders"))
     return all;
   const std::string role = role_serving(spec, address);
   refuse(role.empty(), "http", fmt::format("no program or service has the address {}:{}", address.host, address.port),
@@ -119,22 +106,15 @@ std::vector<SpecMistake> request_mistakes(const ApplicationSpec& spec, const Inp
 }
 
 Result<void> check_request_fields(const InputSpec& input, const std::string& value) {
-  std::optional<Fields> fields;
-  for (size_t i = 0; i <= input.http_headers.size(); ++i)
-    for (const auto& reference : scenarios::field_references_in(i == 0 ? input.http : input.http_headers[i - 1])) {
-      if (!fields) fields = split_value(value);
-      if (!fields->contains(reference.name))
-        return tl::unexpected(
-            Error{ErrorCode::kInvalid,
-                  fmt::format("{}: the record has no field '{}'", i == 0 ? "http" : "headers", reference.name),
-                  "its fields are " + fields_text(*fields)});
-    }
-  return {};
+  Result<void> checked = check_template_fields(input.http, value, "http");
+  for (const std::string& header : input.http_headers)
+    if (checked) checked = check_template_fields(header, value, "headers");
+  return checked ? check_template_fields(input.body, value, "body") : checked;
 }
 
 void add_request_inputs(const ApplicationSpec& spec, Setup& setup) {
   for (const InputSpec& input : spec.inputs) {
-    if (input.is_topic()) continue;
+    if (input.is_topic() || !input.service.empty()) continue;
     RequestSetup& request_setup = setup.requests.emplace_back(
         RequestSetup{input.name, {input.command, {}, spec.shared_directory()}, input.timeout});
     if (input.http.empty()) continue;

@@ -10,10 +10,10 @@ namespace wavetank::real {
 /// Of the keys for requests and for `preload`.
 std::vector<SpecMistake> request_mistakes(const ApplicationSpec& spec, const InputSpec& input);
 
-/// Fails if the URL or a header names a `{FIELD}` that the record's `value` lacks.
+/// Fails if the URL, a header or the body names a `{FIELD}` that the record's `value` lacks.
 Result<void> check_request_fields(const InputSpec& input, const std::string& value);
 
-/// Fills in Setup::requests, and gives each server the port of its URL. `spec` must have no mistakes.
+/// Adds them to Setup::requests, and gives each server the port of its URL. `spec` must have no mistakes.
 void add_request_inputs(const ApplicationSpec& spec, Setup& setup);
 
 }  // namespace wavetank::real

@@ -8,6 +8,7 @@
 #include <new>
 
 #include "env/escape.h"
+#include "real/samples/forms.h"
 #include "real/samples/request_input.h"
 #include "real/samples/sample_avro.h"
 
@@ -117,6 +118,9 @@ class SampleFieldFinder {
     if (!json && has_json_)
       return sample_problem(input_, original.line, fmt::format("{}: the record is not JSON, unlike others", key),
                             "remove it, if it is a comment or a title: " + escape::excerpt(value));
+    if (!form_fields(value).empty())
+      return sample_problem(input_, original.line, fmt::format("{}: the record has no field '{}'", key, field),
+                            "name a field that has one value in the form " + escape::excerpt(value));
     return sample_problem(
         input_, original.line, fmt::format("{}: the record has no field '{}'", key, field),
         !file_.header.empty() ? "the columns are " + escape::excerpt(fmt::to_string(fmt::join(file_.header, ", ")), 200)

@@ -14,6 +14,7 @@
 #include "io/records/text/columns.h"
 #include "io/records/text/csv_records.h"
 #include "io/records/text/json_text.h"
+#include "real/samples/forms.h"
 #include "real/samples/json_records.h"
 
 namespace wavetank::real {
@@ -316,6 +317,7 @@ tl::unexpected<scenarios::Problem> sample_problem(const InputSpec& input, int li
 std::optional<FieldPlace> SampleFile::find(std::string_view value, const std::string& field) const {
   if (const auto named = columns.find(field); named != columns.end()) return find_cell(value, separator, named->second);
   if (!json_of_record(value).empty()) return find_json_field(value, field);
+  if (std::optional<FieldPlace> place = find_form_field(value, field)) return place;
   // A line without a separator is its only column, and also goes by the name `value`.
   const bool whole = field == "value" && value.find(separator) == std::string_view::npos;
   const uint64_t number = whole ? 1 : records::plain_integer(field).value_or(0);

@@ -1,6 +1,8 @@
 // The endpoint runs on the loop, behind the relay.
 #include "real/services/http_endpoint.h"
 
+#include "real/services/http_routes.h"
+
 namespace wavetank::real {
 namespace {
 
@@ -38,6 +40,7 @@ class HttpEndpoint final : public Output, public BuiltInServer {
   HttpSession::Reply answer(StoredRecord call) {
     if (stopped_) return {503};
     if (handler_) return handler_(std::move(call));
+    HttpSession::Reply reply = reply_to_call(setup_, call);
     // Calls before the input, such as a health check, are no results.
     if (site_.input_began || site_.setup.backlog) {
       site_.setup.drop_other_headers(call);
@@ -46,7 +49,7 @@ class HttpEndpoint final : public Output, public BuiltInServer {
       calls_.records.push_back(std::move(call));
       if (site_.input_began) site_.note_result(calls_.name);
     }
-    return {setup_.status, setup_.reply};
+    return reply;
   }
 
   Site& site_;

@@ -53,6 +53,18 @@ const OptionTable& recipe_options() {
                         "`WAVETANK_PORT`, and the service's name as `WAVETANK_HOST`."),
        wavetank::option("format", &R::format, "The format of the rows that `read` prints.")
            .one_of({"jsonl", "csv", "tsv", "lines"}),
+       wavetank::option("send", &R::send,
+                        "A script that connects, prints `ready`, and sends each line of its input to the target in "
+                        "`$1`, once. It prints `ok` when the product has confirmed a line, and exits or prints "
+                        "`failed` after an error. It gets the variables of `read`."),
+       wavetank::option(
+           "receive", &R::receive,
+           "A script like `send`, for an output's `from`. For each line of its input, it prints all "
+           "waiting messages as `message TEXT` or `redelivered TEXT`, acknowledges them, and prints `ok`."),
+       wavetank::option("encoding", &R::encoding,
+                        "How `send` gets a record and `receive` prints a message. `hex` allows any bytes, and needs "
+                        "no quoting.")
+           .one_of({"text", "hex"}),
        scenarios::collection("timeouts",
                              "The settings that limit how long a client may be away, by name, as in `consumer_timeout: "
                              "{default: 30min, unit: 1ms}`.")});

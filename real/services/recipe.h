@@ -1,4 +1,4 @@
-// Recipe: a data file that describes how to install, start and read one product, such as a database or a broker.
+// Recipe: a data file that describes how to install, start, write and read one product, such as a database or a broker.
 #pragma once
 
 #include <map>
@@ -37,6 +37,9 @@ struct Recipe {
   std::string read = {};                     ///< likewise; "": there is none
   std::string format = "jsonl";
   std::vector<RecipeTimeout> timeouts = {};
+  std::string send = {};     ///< the script of a ServiceClient; "": there is none
+  std::string receive = {};  ///< likewise
+  std::string encoding = "text";
 };
 
 /// The keys of a recipe file, and those of each entry of its `timeouts`. docs/reference.md prints their descriptions.

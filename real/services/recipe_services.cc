@@ -2,6 +2,7 @@
 #include "real/services/recipe_services.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <charconv>
@@ -9,6 +10,7 @@
 
 #include "env/text.h"
 #include "real/host/process.h"
+#include "real/samples/record_template.h"
 #include "real/services/recipe_installation.h"
 
 namespace wavetank::real {
@@ -54,6 +56,23 @@ std::optional<Duration> duration_of_property(std::string text, Duration unit) {
   if (text.ends_with('m')) text += "in";
   Duration value;
   return parse_option(text, value) ? std::optional(value) : std::nullopt;
+}
+
+/// A run record is judged without the recipe, so the command may be empty.
+ServiceClientSetup client_of_service(const std::string& name, std::string Recipe::*script, const std::string& target,
+                                     const ApplicationSpec& spec, const Setup& setup) {
+  ServiceClientSetup client{.service = name};
+  const auto service = std::ranges::find(spec.services, name, &ServiceSpec::name);
+  if (service == spec.services.end() || !service->recipe) return client;
+  const Recipe& recipe = *service->recipe;
+  std::vector<std::string> members;
+  for (const NodeId member : setup.roster.nodes_of(name)) members.push_back(setup.roster.nodes[member].name);
+  client.hex = recipe.encoding == "hex";
+  client.command = {{"/bin/sh", "-ec", recipe.*script, recipe.name, target},
+                    std::ranges::find(setup.roles, name, &RoleSetup::role)->command.env,
+                    spec.shared_directory()};
+  client.command.env.push_back(fmt::format("WAVETANK_MEMBERS={}", fmt::join(members, ",")));
+  return client;
 }
 
 }  // namespace
@@ -115,6 +134,27 @@ OutputSpec with_recipe_reader(OutputSpec output, const ApplicationSpec& spec, co
   output.command = {"/bin/sh", "-ec", recipe.read, recipe.name, output.query.empty() ? output.name : output.query};
   if (output.format == "auto") output.format = recipe.format;
   return output;
+}
+
+void add_service_inputs(const ApplicationSpec& spec, Setup& setup) {
+  for (const InputSpec& input : spec.inputs) {
+    if (input.service.empty()) continue;
+    ServiceClientSetup client =
+        client_of_service(input.service, &Recipe::send, input.to.empty() ? input.name : input.to, spec, setup);
+    client.key = "inputs." + input.name;
+    const auto encode = [body = input.body](const std::string& value) {
+      return body.empty() ? value : fill_template(body, value, syntax_of_content_type(content_type_of_body(body)));
+    };
+    setup.requests.push_back(
+        {.name = input.name, .timeout = input.timeout, .encode = encode, .client = std::move(client)});
+  }
+}
+
+ServiceClientSetup receiving_client(const OutputSpec& output, const ApplicationSpec& spec, const Setup& setup) {
+  ServiceClientSetup client = client_of_service(output.service, &Recipe::receive, output.from, spec, setup);
+  client.key = "outputs." + output.name;
+  client.command.env.insert(client.command.env.end(), output.env.begin(), output.env.end());
+  return client;
 }
 
 std::vector<ServiceTimeout> timeouts_of_service(const ServiceSpec& service) {

@@ -1,4 +1,4 @@
-// The services of a scenario that `use` a recipe: their commands, and the outputs that are read through them.
+// The services of a scenario that `use` a recipe: their commands, and the inputs and outputs that go through them.
 #pragma once
 
 #include <string>
@@ -25,6 +25,11 @@ void apply_recipe(const ServiceSpec& service, const std::string& directory, Setu
 
 /// `output` with the command and the format of its service's recipe.
 OutputSpec with_recipe_reader(OutputSpec output, const ApplicationSpec& spec, const Setup& setup, bool isolated);
+
+/// Adds the inputs that have a `service` to Setup::requests. The roles of `setup` must be complete.
+void add_service_inputs(const ApplicationSpec& spec, Setup& setup);
+/// Of an output with `from`.
+ServiceClientSetup receiving_client(const OutputSpec& output, const ApplicationSpec& spec, const Setup& setup);
 
 struct ServiceTimeout {
   std::string setting;

@@ -19,7 +19,9 @@
 #include "io/records/text/csv_records.h"
 #include "real/samples/field_text.h"
 #include "real/samples/json_records.h"
+#include "real/services/queue_output.h"
 #include "real/services/recipe_services.h"
+#include "real/services/row_selection.h"
 
 namespace wavetank::real {
 namespace {
@@ -268,6 +270,11 @@ std::vector<std::unique_ptr<Output>> store_outputs(Site& site, const scenarios::
   const auto commands = std::make_shared<RowCommands>(site);
   std::vector<std::unique_ptr<Output>> outputs;
   for (OutputSpec output : spec.outputs) {
+    const auto select = [output](TableRows rows) { return selected_rows(std::move(rows), output); };
+    if (!output.from.empty()) {
+      outputs.push_back(queue_output(site, output.name, receiving_client(output, spec, site.setup), select));
+      continue;
+    }
     if (!output.service.empty()) output = with_recipe_reader(output, spec, site.setup, site.world.sandbox.isolated);
     RowReader reader;
     if (!output.command.empty())
@@ -282,6 +289,10 @@ std::vector<std::unique_ptr<Output>> store_outputs(Site& site, const scenarios::
       reader = query_reader(
           site, records::is_postgres_address(output.database) ? output.database : shared_path(output.database),
           output.query.empty() ? output.name : output.query);
+    if (reader && !(output.containing.empty() && output.fields.empty()))
+      reader = [all = reader, select](const RowsRead& done) {
+        all([select, done](const TableRows& rows) { done(select(rows)); });
+      };
     if (reader)
       outputs.push_back(std::make_unique<PolledRows>(site, output.name, std::move(reader),
                                                      output.command.empty() || timed ? PollingPace() : kCommandPace));

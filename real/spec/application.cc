@@ -129,8 +129,8 @@ const OptionTable& input_options() {
        option("records", &I::records, "How many records to send, repeating the file if necessary. The default is all."),
        option(
            "unique", &I::unique,
-           "The field that makes a repeated record new: a JSON path such as `order.id`, a column's name or number, or "
-           "`kafka.key`.")
+           "The field that makes a repeated record new: a JSON path such as `order.id`, a column's name or number, a "
+           "form's field, or `kafka.key`.")
            .without_secrets(),
        option("key", &I::key,
               "The field of a line that becomes its Kafka key: a JSON path, or a column's name or number.")
@@ -154,10 +154,19 @@ const OptionTable& input_options() {
        option("headers", &I::http_headers,
               "Their further headers, each as \"NAME: VALUE\". `{FIELD}` stands for a field of the record.")
            .with_secrets(SecretForm::kHeaders),
+       option("body", &I::body,
+              "What is sent by `http` or to `service` in place of the record, such as `vote={choice}`. `{FIELD}` "
+              "stands for a field of the record, escaped for JSON, a form or XML.")
+           .with_secrets(SecretForm::kText),
+       option("service", &I::service, "Send the records to a queue, a stream or a table, with this service's recipe.")
+           .without_secrets(),
+       option("to", &I::to, "Where the recipe of `service` sends the records. The default is the input's name.")
+           .with_secrets(SecretForm::kText),
        option("command", &I::command,
               "Run this program for each record, which it reads from its standard input. Exit code 0 acknowledges it.")
            .with_secrets(SecretForm::kCommand),
-       option("timeout", &I::timeout, "How long a request or the command may take before its outcome is unknown."),
+       option("timeout", &I::timeout,
+              "How long a request, a send or the command may take before its outcome is unknown."),
        option("preload", &I::preload, "Send all records before those of the other inputs, as a table for a join."),
        option("duplicate", &I::duplicate,
               "The share of the records that is sent twice, as by an upstream retry, to test that the application "
@@ -227,6 +236,14 @@ const OptionTable& output_options() {
               "The table or SELECT statement in `database`, or what the recipe of `service` reads. The default is the "
               "output's name.")
            .with_secrets(SecretForm::kText),
+       option("from", &O::from,
+              "In place of `query`: the queue or the exchange of `service` whose messages are the results. Wavetank "
+              "takes them, and refuses a queue that the application reads.")
+           .without_secrets(),
+       option("containing", &O::containing,
+              "Only the rows of a store that contain this text are results, such as some lines of a log.")
+           .without_secrets(),
+       option("fields", &O::fields, "Only these fields of a store's rows are read.").without_secrets(),
        option("file", &O::file, "A file, a folder or a pattern below WAVETANK_SHARED, with one result on each line.")
            .without_secrets(),
        option("command", &O::command,
@@ -271,6 +288,10 @@ const OptionTable& service_options() {
               "Wavetank's own HTTP endpoint takes the place of a command, and its calls are an output."),
        option("status", &S::status, "The status of that endpoint's replies."),
        option("reply", &S::reply, "The body of that endpoint's replies.").with_secrets(SecretForm::kText),
+       option("routes", &S::routes,
+              "Other replies of that endpoint, each as \"METHOD PATH STATUS BODY\". The first match counts, `*` is any "
+              "text, and `{FIELD}` in the body stands for a field of the call.")
+           .with_secrets(SecretForm::kText),
        option("schema_registry", &S::schema_registry,
               "It serves Confluent's API, and its schemas decode Avro topics. Without a command, Wavetank's own "
               "registry runs."),

@@ -54,12 +54,15 @@ struct InputSpec {
   bool preload = false;
   Probability duplicate = {};  ///< the share of the records that is sent twice
   std::vector<std::string> bad_values = {};
+  std::string service = {};  ///< whose recipe sends the records
+  std::string to = {};       ///< "": the input's name
+  std::string body = {};     ///< a template; "": the record itself
   // These two are no keys. The reader copies them from the service that is a schema registry.
   std::string registry_schemas = {};
   bool built_in_registry = false;
   Duration spread = 10_s;  ///< no key either: for how long the records are sent without a `rate`
 
-  bool is_topic() const { return http.empty() && command.empty(); }
+  bool is_topic() const { return http.empty() && command.empty() && service.empty(); }
 };
 
 struct OutputSpec {
@@ -90,6 +93,9 @@ struct OutputSpec {
   std::vector<std::string> exact = {};
   std::vector<std::string> comments = {};  ///< no key: what a new scenario says below this output
   std::string service = {};                ///< whose recipe prints the rows of `query`
+  std::string from = {};                   ///< in place of `query`: the queue whose messages that recipe takes
+  std::string containing = {};
+  std::vector<std::string> fields = {};
 
   bool is_printed() const { return !command.empty() || !service.empty(); }
   bool is_store() const { return is_printed() || !database.empty() || !file.empty(); }
@@ -121,6 +127,7 @@ struct ServiceSpec {
   std::vector<std::string> properties = {};
   std::string home = {};                      ///< relative to ApplicationSpec::directory
   std::shared_ptr<const Recipe> recipe = {};  ///< no key; null without `use`, and if its file cannot be read
+  std::vector<std::string> routes = {};
 
   /// Otherwise one of Wavetank's own endpoints serves it.
   bool has_process() const { return !command.empty() || !use.empty(); }

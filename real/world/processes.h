@@ -44,6 +44,8 @@ class NodeProcess {
   virtual bool uses_port(uint16_t port) const = 0;
   /// Adds a line of Wavetank's own to the node's log file.
   virtual void annotate(const std::string& text) = 0;
+  /// To the standard input of an interactive process. Does not block.
+  virtual void write_input(std::string_view /*bytes*/) {}
 };
 
 struct ProcessOrder {
@@ -53,6 +55,9 @@ struct ProcessOrder {
   std::function<void(std::string_view)> printed;
   /// Comes after what the process has printed.
   std::function<void(const ProcessEnding&)> exited;
+  /// It reads what write_input() gets. It shares its node, so signals to it and to the node's other processes stay
+  /// apart.
+  bool interactive = false;
 };
 
 class Processes {

@@ -224,7 +224,7 @@ TEST(Requests, a_table_that_stops_at_a_round_size_is_taken_for_a_page_of_its_sto
 TEST(Requests, a_url_names_a_process_of_the_scenario_and_takes_fields_of_the_record) {
   ApplicationSpec spec{.inputs = {{.name = "orders", .method = "PUT", .http_headers = {"X-Shop: 1"}}}};
   InputSpec& input = spec.inputs[0];
-  for (const char* url : {"localhost:8080", "https://localhost:8080/", "http://localhost/", "http://api:8080/"}) {
+  for (const char* url : {"localhost:8080", "https://localhost:8080/", "http://localhost:/", "http://api:8080/"}) {
     input.http = url;
     EXPECT_EQ(request_mistakes(spec, input).size(), 1U) << url;
   }

@@ -1,0 +1,83 @@
+// A reading ends when the queue is empty, so a run is never judged while messages wait in it.
+#include "real/services/queue_output.h"
+
+#include <fmt/format.h>
+
+#include <utility>
+
+#include "io/records/database.h"
+#include "real/run/service_client.h"
+
+namespace wavetank::real {
+namespace {
+
+constexpr Duration kQueueReadingTimeout = 60_s;
+constexpr Duration kQueueClientPoll = 50_ms;
+constexpr PollingPace kQueuePace{.backs_off = true};
+
+class QueueOutput final : public Output {
+ public:
+  QueueOutput(Site& site, const std::string& name, const ServiceClientSetup& client,
+              std::function<TableRows(TableRows)> select)
+      : site_(site),
+        service_(client.service),
+        client_(site, "console", client),
+        select_(std::move(select)),
+        rows_(
+            site, name, [this](const RowsRead& done) { read(done); }, kQueuePace) {
+    client_.on_message = [this](std::string message, bool redelivered) {
+      messages_.add(std::move(message), redelivered);
+    };
+    client_.on_start = [this] { messages_.reconnect(); };
+  }
+
+  void await_start() override { client_.await_start(); }
+  void poll() override {
+    client_.poll();
+    rows_.poll();
+  }
+  std::vector<Stream> read_back() override { return rows_.read_back(); }
+
+ private:
+  void read(const RowsRead& done) {
+    const auto answered = [this, done](const std::string& error) {
+      if (error.empty()) return done(select_(messages_.all()));
+      done(records::invalid(fmt::format("the client of {} {}", service_, error)));
+    };
+    Loop& loop = site_.world.loop;
+    if (client_.is_ready())
+      client_.ask("", kQueueReadingTimeout, answered);
+    else if (client_.is_starting())
+      loop.call_at(loop.now() + kQueueClientPoll, [this, done] { read(done); });
+    else
+      loop.call_at(loop.now(), [answered, problem = client_.problem()] { answered(problem); });
+  }
+
+  Site& site_;
+  std::string service_;
+  ServiceClient client_;
+  std::function<TableRows(TableRows)> select_;
+  ReceivedMessages messages_;
+  PolledRows rows_;
+};
+
+}  // namespace
+
+void ReceivedMessages::add(std::string message, bool redelivered) {
+  if (const auto known = repeatable_.find(message); redelivered && known != repeatable_.end() && known->second > 0)
+    --known->second;
+  else
+    messages_.push_back(std::move(message));
+}
+
+void ReceivedMessages::reconnect() {
+  repeatable_.clear();
+  for (const std::string& message : messages_) ++repeatable_[message];
+}
+
+std::unique_ptr<Output> queue_output(Site& site, const std::string& name, const ServiceClientSetup& client,
+                                     std::function<TableRows(TableRows)> select) {
+  return std::make_unique<QueueOutput>(site, name, client, std::move(select));
+}
+
+}  // namespace wavetank::real
