@@ -96,7 +96,7 @@ class InputsTest(unittest.TestCase):
         return " ".join((done.stdout + done.stderr).split())
 
     def kill_queue(self, code, at, *settings):
-        return self.wavetank(code, "test", "queues.yaml", "--deterministic", "--json=run.json", "--failures=",
+        return self.wavetank(code, "test", "queues.yaml", "--deterministic", "--json=run.json", "--failures", "",
                              f"--set=faults=[{{at: {at}, kill: queue, restart_after: 1s}}]", *settings)
 
     def last_run(self):
@@ -127,12 +127,12 @@ class InputsTest(unittest.TestCase):
     def test_a_client_that_cannot_connect_never_fails_the_application(self):
         self.assertRegex(self.kill_queue(2, "1200ms", "--set=inputs.orders.to=absent"),
                          "inputs.orders: the client of queue .*there is no such queue")
-        self.assertIn("queue has not taken 16 input records", self.kill_queue(3, "1200ms", "--set=inputs.orders.to=once"))
+        self.assertIn("queue has not taken 16 input records", self.kill_queue(6, "1200ms", "--set=inputs.orders.to=once"))
 
     @unittest.skipUnless(HAS_NAMESPACES, "needs user namespaces and iproute2")
     def test_a_form_reaches_port_80_in_both_kinds_of_time_and_a_log_has_the_results(self):
         for time in ("wall", "virtual"):
-            self.wavetank(0, "test", "forms.yaml", f"--set=time={time}", "--json=run.json", "--failures=",
+            self.wavetank(0, "test", "forms.yaml", f"--set=time={time}", "--json=run.json", "--failures", "",
                           "--set=faults=[{at: 100ms, pause: api, for: 50ms}]")
             self.assertEqual(self.last_run()["counts"]["output_records"], 12)
 

@@ -30,6 +30,9 @@ def shell_worker(script):
     return {"command": ["sh", "-c", f"echo started; {script}"], "ready": "started"}
 
 
+IDLE = shell_worker("exec sleep infinity")
+
+
 class Clients(unittest.TestCase):
     def setUp(self):
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
@@ -65,11 +68,9 @@ class Clients(unittest.TestCase):
                                shell_worker(move), {"service": "db", "containing": "9007199254740993"})
 
     def test_redis_gets_the_fields_of_a_stream(self):
-        fields = {"cents": "9007199254740993", "gift": "null", "id": "", "items": '[{"n": 1}]'}
-        self.assert_all_arrive(
-            {"use": "redis", "properties": ["appendonly=yes"]}, shell_worker("exec sleep infinity"),
-            {"service": "db", "query": "orders", "containing": json.dumps(fields, separators=(",", ":")).split('"id"')[0]},
-            to="XADD orders *")
+        for fields in ('{"cents":"9007199254740993","gift":"null","id":"order-', r'"items":"[{\"n\": 1}]","note":"it'):
+            self.assert_all_arrive({"use": "redis", "properties": ["appendonly=yes"]}, IDLE,
+                                   {"service": "db", "query": "orders", "containing": fields}, to="XADD orders *")
 
     def assert_table(self, service, client, same):
         """The worker copies only the rows that have exactly the order's values."""
@@ -84,19 +85,19 @@ class Clients(unittest.TestCase):
     def test_postgresql_gets_rows_and_stops_gracefully(self):
         service, psql = {"use": "postgresql"}, "psql -Xq -h db -U postgres"
         setup = self.assert_table(service, psql, f"convert_from('\\x{NOTE.encode().hex()}', 'UTF8')")
-        self.assert_all_arrive(service, shell_worker("exec sleep infinity"), {"service": "db"}, setup=setup,
+        self.assert_all_arrive(service, IDLE, {"service": "db"}, setup=setup,
                                to="INSERT INTO done VALUES ($1::json->>'id')", fault=KILL.replace("kill", "stop"))
-        self.assertRegex(self.run_test(2, service, shell_worker("exec sleep infinity"), {"service": "db"}),
+        self.assertRegex(self.run_test(2, service, IDLE, {"service": "db"}),
                          'inputs.orders: .*relation "orders" does not exist')
 
     def test_mariadb_gets_rows(self):
         service, client = {"use": "mariadb"}, "mariadb --no-defaults -h db test"
         setup = self.assert_table(service, client, f"x'{NOTE.encode().hex()}'")
-        self.assert_all_arrive(service, shell_worker("exec sleep infinity"), {"service": "db"}, setup=setup,
+        self.assert_all_arrive(service, IDLE, {"service": "db"}, setup=setup,
                                to="INSERT INTO done VALUES (JSON_VALUE(@record, '$.id'))")
 
     def test_nats_gets_a_stream(self):
-        self.assert_all_arrive({"use": "nats"}, shell_worker("exec sleep infinity"),
+        self.assert_all_arrive({"use": "nats"}, IDLE,
                                {"service": "db", "query": "orders"}, setup=["python3", "-c", NATS_STREAM])
 
     def rabbit(self, source, *options):
