@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Input and output without scripts: a recipe's clients, forms, routes and logs. Usage: inputs_test.py BINARY CATALOGUE."""
+"""A recipe's clients, forms, routes and logs. Usage: inputs_test.py BINARY CATALOGUE."""
 
 import json
 import os
@@ -21,19 +21,22 @@ kafka: {enabled: false}
 settle: 300ms
 expect: {converge_within: 5s}
 """
-# A queue is a file. After a restart, `receive` gets all messages again, as from a server that has lost the acknowledgements.
+# A queue is a file. After a restart, `receive` gets all messages again, as if its acknowledgements were lost.
 RECIPE = """programs: [sleep]
 port: 7000
 ready: up
-start: echo up; exec sleep infinity
+start: echo $$ >"$WAVETANK_SHARED/start"; echo up; exec sleep infinity
 send: |
   [ "$1" != absent ] || { echo there is no such queue; exit 1; }
   [ ! -e "$WAVETANK_DATA/started" ] || [ "$1" != once ] || exit 1
   touch "$WAVETANK_DATA/started"
+  start=$(cat "$WAVETANK_SHARED/start")
   echo ready
   while read -r record; do
     printf '%s\\n' "$record" >>"$WAVETANK_SHARED/$1"
     sleep 0.1
+    # The confirmation of the record that is in flight at a restart is lost.
+    [ "$(cat "$WAVETANK_SHARED/start")" = "$start" ]
     echo ok
   done
 receive: |
@@ -48,7 +51,9 @@ receive: |
 """
 QUEUES = HEAD + """services:
   queue: {use: own.yaml}
-workers: {command: [sh, -c, 'cd "$WAVETANK_SHARED"; touch orders once; echo up; tail -qf orders once >>done'], ready: up}
+workers:
+  command: [sh, -c, 'cd "$WAVETANK_SHARED"; touch orders once; echo up; tail -qf orders once >>done']
+  ready: up
 inputs:
   orders: {file: orders.jsonl, records: 20, rate: 4/s, unique: id, service: queue}
 outputs:
@@ -97,7 +102,7 @@ class InputsTest(unittest.TestCase):
 
     def kill_queue(self, code, at, *settings):
         return self.wavetank(code, "test", "queues.yaml", "--deterministic", "--json=run.json", "--failures", "",
-                             f"--set=faults=[{{at: {at}, kill: queue, restart_after: 1s}}]", *settings)
+                             f"--set=faults=[{{at: {at}, kill: queue, restart_after: 20ms}}]", *settings)
 
     def last_run(self):
         return json.loads((self.folder / "run.json").read_text())["runs"][-1]
@@ -124,10 +129,16 @@ class InputsTest(unittest.TestCase):
         self.assertEqual(self.last_run()["counts"]["output_records"], 20)
 
     @unittest.skipUnless(HAS_NAMESPACES, "needs user namespaces and iproute2")
+    def test_a_record_whose_confirmation_was_lost_is_not_sent_again(self):
+        self.assertIn("1 request was not acknowledged, of which 1 left results", self.kill_queue(0, "1020ms"))
+        self.assertEqual(self.last_run()["counts"]["output_records"], 20)
+
+    @unittest.skipUnless(HAS_NAMESPACES, "needs user namespaces and iproute2")
     def test_a_client_that_cannot_connect_never_fails_the_application(self):
         self.assertRegex(self.kill_queue(2, "1200ms", "--set=inputs.orders.to=absent"),
                          "inputs.orders: the client of queue .*there is no such queue")
-        self.assertIn("queue has not taken 16 input records", self.kill_queue(6, "1200ms", "--set=inputs.orders.to=once"))
+        self.assertIn("queue has not taken 16 input records",
+                      self.kill_queue(6, "1200ms", "--set=inputs.orders.to=once"))
 
     @unittest.skipUnless(HAS_NAMESPACES, "needs user namespaces and iproute2")
     def test_a_form_reaches_port_80_in_both_kinds_of_time_and_a_log_has_the_results(self):

@@ -1,6 +1,6 @@
 """Moves each message of the queue `orders` to the exchange `shipped`, which the queue `done` is bound to.
 
-With `poll`, it also takes the messages of `done` without being its consumer. With `acknowledge-early`, a kill loses one.
+With `poll`, it also takes from `done` without being its consumer. With `acknowledge-early`, a kill loses one.
 """
 
 import sys

@@ -21,7 +21,8 @@ NATS_STREAM = """
 import socket
 server = socket.create_connection(("db", 4222))
 body = '{"name": "orders", "subjects": ["orders"]}'
-server.sendall(f"CONNECT {{}}\\r\\nSUB r 1\\r\\nPUB $JS.API.STREAM.CREATE.orders r {len(body)}\\r\\n{body}\\r\\n".encode())
+server.sendall(b"CONNECT {}\\r\\nSUB r 1\\r\\n")
+server.sendall(f"PUB $JS.API.STREAM.CREATE.orders r {len(body)}\\r\\n{body}\\r\\n".encode())
 next(line for line in server.makefile() if line.startswith("{"))
 """
 
@@ -62,10 +63,10 @@ class Clients(unittest.TestCase):
         run = json.loads((self.folder / "run.json").read_text())["runs"][-1]
         self.assertGreaterEqual(run["counts"]["output_records"], 20)
 
-    def test_redis_gets_a_list(self):
+    def test_redis_gets_a_list_in_wall_time(self):
         move = "while :; do redis-cli -h db BLMOVE orders done LEFT RIGHT 0 || sleep 0.2; done"
-        self.assert_all_arrive({"use": "redis", "properties": ["appendonly=yes", "appendfsync=always"]},
-                               shell_worker(move), {"service": "db", "containing": "9007199254740993"})
+        self.run_test(0, {"use": "redis", "properties": ["appendonly=yes", "appendfsync=always"]},
+                      shell_worker(move), {"service": "db", "containing": "9007199254740993"}, time="wall")
 
     def test_redis_gets_the_fields_of_a_stream(self):
         for fields in ('{"cents":"9007199254740993","gift":"null","id":"order-', r'"items":"[{\"n\": 1}]","note":"it'):
