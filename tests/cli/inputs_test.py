@@ -1,7 +1,8 @@
 #!/usr/bin/env python3
-"""A recipe's clients, forms, routes and logs. Usage: inputs_test.py BINARY CATALOGUE."""
+"""Event files and input limits, through the program. Arguments: PROGRAM CATALOGUE."""
 
-import json
+import csv
+import gzip
 import os
 import re
 import subprocess
@@ -10,143 +11,80 @@ import tempfile
 import unittest
 from pathlib import Path
 
-BINARY = os.path.abspath(sys.argv[1])
-HAS_NAMESPACES = subprocess.run(
-    "PATH=$PATH:/usr/sbin unshare -Urnpf --mount-proc ip link add name one type veth", shell=True, check=False,
-    capture_output=True).returncode == 0
-HEAD = """version: 1
-name: shop
-system: application
-kafka: {enabled: false}
-settle: 300ms
-expect: {converge_within: 5s}
+PROGRAM = os.path.abspath(sys.argv[1])
+SCENARIO = """version: 1
+name: events
+job:
+  sources: {e: {partitions: 2}}
+  operators: {w: {from: e, window: {tumbling: 10s, aggregate: sum}}}
+  sinks: {o: {from: w, partitions: 1}}
+workload: {file: events.csv, value: value}
 """
-# A queue is a file. After a restart, `receive` gets all messages again, as if its acknowledgements were lost.
-RECIPE = """programs: [sleep]
-port: 7000
-ready: up
-start: echo $$ >"$WAVETANK_SHARED/start"; echo up; exec sleep infinity
-send: |
-  [ "$1" != absent ] || { echo there is no such queue; exit 1; }
-  [ ! -e "$WAVETANK_DATA/started" ] || [ "$1" != once ] || exit 1
-  touch "$WAVETANK_DATA/started"
-  start=$(cat "$WAVETANK_SHARED/start")
-  echo ready
-  while read -r record; do
-    printf '%s\\n' "$record" >>"$WAVETANK_SHARED/$1"
-    sleep 0.1
-    # The confirmation of the record that is in flight at a restart is lost.
-    [ "$(cat "$WAVETANK_SHARED/start")" = "$start" ]
-    echo ok
-  done
-receive: |
-  touch "$WAVETANK_SHARED/$1"
-  exec 3<"$WAVETANK_SHARED/$1"
-  while read -r message <&3; do echo "redelivered $message"; done
-  echo ready
-  while read -r _; do
-    while read -r message <&3; do echo "message $message"; done
-    echo ok
-  done
-"""
-QUEUES = HEAD + """services:
-  queue: {use: own.yaml}
-workers:
-  command: [sh, -c, 'cd "$WAVETANK_SHARED"; touch orders once; echo up; tail -qf orders once >>done']
-  ready: up
-inputs:
-  orders: {file: orders.jsonl, records: 20, rate: 4/s, unique: id, service: queue}
-outputs:
-  done: {service: queue, from: done, guarantee: exactly_once}
-"""
-API = """
-import http.client, http.server, json, os, urllib.parse
-class Api(http.server.BaseHTTPRequestHandler):
-    def do_POST(self):
-        form = dict(urllib.parse.parse_qsl(self.rfile.read(int(self.headers["Content-Length"])).decode()))
-        assert self.headers["Content-Type"] == "application/x-www-form-urlencoded" and form["what"] == "tea & milk"
-        bank = http.client.HTTPConnection("bank")
-        bank.request("POST", "/charges?live=1", json.dumps(form))
-        reply = bank.getresponse()
-        assert reply.status == 201
-        with open(os.environ["WAVETANK_SHARED"] + "/api.log", "a") as log:
-            print("a line of text", file=log)
-            print(json.dumps({"message": "charged", "pid": os.urandom(1)[0], **json.load(reply)}), file=log)
-        self.send_response(204)
-        self.end_headers()
-http.server.HTTPServer(("", 80), Api).serve_forever()
-"""
-FORMS = HEAD + """services:
-  bank: {http: true, port: 80, status: 404, routes: ['GET /charges 500', 'POST /char* 201 {"charge": "{order}"}']}
-programs:
-  api: {command: [python3, -S, api.py], port: 80}
-inputs:
-  orders: {file: orders.txt, records: 6, rate: 20/s, unique: id, http: "http://api/", body: "order={id}&what={item}"}
-outputs:
-  charged: {file: api.log, containing: charged, fields: [charge]}
-"""
+CLEAN = "time,key,value\n2024-05-03T08:00:01Z,Zürich,1.50\n2024-05-03T08:00:11Z,Zürich,2.25\n"
 
 
-class InputsTest(unittest.TestCase):
+class Inputs(unittest.TestCase):
     def setUp(self):
-        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
-        for name, text in {"own.yaml": RECIPE, "queues.yaml": QUEUES, "forms.yaml": FORMS, "api.py": API,
-                           "orders.jsonl": '{"id":"order-1001"}\n',
-                           "orders.txt": "id=order-1001&item=tea+%26+milk\n"}.items():
-            (self.folder / name).write_text(text)
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.folder = Path(folder.name)
+        (self.folder / "job.yaml").write_text(SCENARIO)
+        self.write(CLEAN.encode())
 
-    def wavetank(self, code, *words):
-        done = subprocess.run([BINARY, *words], cwd=self.folder, text=True, capture_output=True, check=False)
-        self.assertEqual(done.returncode, code, done.stdout + done.stderr)
-        return " ".join((done.stdout + done.stderr).split())
+    def write(self, content, name="events.csv"):
+        (self.folder / name).write_bytes(content)
 
-    def kill_queue(self, code, at, *settings):
-        return self.wavetank(code, "test", "queues.yaml", "--deterministic", "--json=run.json", "--failures", "",
-                             f"--set=faults=[{{at: {at}, kill: queue, restart_after: 20ms}}]", *settings)
+    def wavetank(self, *arguments, status=0, stdin=b""):
+        done = subprocess.run([PROGRAM, *arguments], cwd=self.folder, input=stdin, capture_output=True, check=False)
+        output = (done.stdout + done.stderr).decode()
+        self.assertEqual(done.returncode, status, output)
+        return output
 
-    def last_run(self):
-        return json.loads((self.folder / "run.json").read_text())["runs"][-1]
+    def sums(self, *arguments, stdin=b""):
+        self.wavetank("run", "job.yaml", "--failures", "", "--rows", "rows.csv", *arguments, stdin=stdin)
+        with open(self.folder / "rows.csv", encoding="utf-8", newline="") as rows:
+            return [(row["key"], row["value"]) for row in csv.DictReader(rows)]
 
-    def test_a_mistake_is_refused_with_what_would_be_right(self):
-        for scenario, setting, message in (
-                ("queues", "inputs.orders.service=cache", "there is no service 'cache'"),
-                ("queues", "inputs.orders.command=[true]", "has no `http` or `command`"),
-                ("queues", "services.queue.use=zookeeper", "no recipe that sends to it"),
-                ("queues", "services.queue.use=redis", "write `query` in place of `from`"),
-                ("queues", "outputs.done.from=orders", "the application reads those messages"),
-                ("queues", "outputs.again={service: queue, from: done}", "already takes those messages"),
-                ("forms", "inputs.orders.to=jobs", "`to` needs `service`"),
-                ("forms", "inputs.orders.method=GET", "a GET has no body"),
-                ("forms", "inputs.orders.body='a={size}'", "body: the record has no field 'size'.*id=order-1001"),
-                ("forms", "inputs.orders.unique=size", "one value in the form"),
-                ("forms", "services.bank.routes=[/charges]", "METHOD PATH STATUS"),
-                ("forms", "outputs.bank={fields: [order]}", "need `file`")):
-            self.assertRegex(self.wavetank(2, "validate", f"{scenario}.yaml", f"--set={setting}"), re.compile(message))
+    def test_a_spreadsheet_export_gives_the_result_of_the_clean_file(self):
+        self.assertEqual(self.sums(), [("Zürich", "1.50"), ("Zürich", "2.25")])
+        export = "Mai\r\n\r\nTime;Key;Value\r\n03.05.2024 08:00:01;Zürich;1,5\r\n03.05.2024 08:00:11;Zürich;2,25\r\n;;"
+        for content in export.encode("cp1252"), export.encode("utf-16"), gzip.compress(export.encode()):
+            self.write(content)
+            self.assertEqual(self.sums(), [("Zürich", "1.50"), ("Zürich", "2.25")])
 
-    @unittest.skipUnless(HAS_NAMESPACES, "needs user namespaces and iproute2")
-    def test_an_outage_uses_up_no_input_and_a_redelivery_is_no_duplicate(self):
-        self.assertNotIn("not acknowledged", self.kill_queue(0, "1200ms"))
-        self.assertEqual(self.last_run()["counts"]["output_records"], 20)
+    def test_standard_input_serves_every_seed(self):
+        self.assertEqual(self.sums("--set", "workload.file=-", stdin=CLEAN.encode()), self.sums())
+        arguments = "run", "job.yaml", "--failures", "", "--seeds", "3", "-j", "2", "--set", "workload.file=/dev/stdin"
+        self.wavetank(*arguments, stdin=gzip.compress(CLEAN.encode()))
 
-    @unittest.skipUnless(HAS_NAMESPACES, "needs user namespaces and iproute2")
-    def test_a_record_whose_confirmation_was_lost_is_not_sent_again(self):
-        self.assertIn("1 request was not acknowledged, of which 1 left results", self.kill_queue(0, "1020ms"))
-        self.assertEqual(self.last_run()["counts"]["output_records"], 20)
+    def test_validate_and_run_print_the_guessed_unit_and_the_span(self):
+        self.write(b"time,key,value\n1714723201000,a,1\n1714723211000,a,2\n")
+        for command in ["validate"], ["run", "--failures", ""]:
+            output = re.sub(r"\s+", " ", self.wavetank(*command, "job.yaml"))
+            self.assertIn("2 events over 10.0 s from 2024-05-03T08:00:01Z", output)
+            self.assertIn("guessed time unit: milliseconds", output)
 
-    @unittest.skipUnless(HAS_NAMESPACES, "needs user namespaces and iproute2")
-    def test_a_client_that_cannot_connect_never_fails_the_application(self):
-        self.assertRegex(self.kill_queue(2, "1200ms", "--set=inputs.orders.to=absent"),
-                         "inputs.orders: the client of queue .*there is no such queue")
-        self.assertIn("queue has not taken 16 input records",
-                      self.kill_queue(6, "1200ms", "--set=inputs.orders.to=once"))
+    def test_a_sum_of_floats_is_right_or_refused(self):
+        self.write(b"time,key,value\n1,a,0.30000000000000004\n1,a,60\n1,a,60\n")
+        self.assertEqual(self.sums(), [("a", "120.3")])
+        refusal = self.wavetank("run", "job.yaml", "--set", "workload.decimals=17", status=2)
+        self.assertIn("job.yaml:5:", refusal)
+        self.assertIn("can overflow", refusal)
 
-    @unittest.skipUnless(HAS_NAMESPACES, "needs user namespaces and iproute2")
-    def test_a_form_reaches_port_80_in_both_kinds_of_time_and_a_log_has_the_results(self):
-        for time in ("wall", "virtual"):
-            self.wavetank(0, "test", "forms.yaml", f"--set=time={time}", "--json=run.json", "--failures", "",
-                          "--set=faults=[{at: 100ms, pause: api, for: 50ms}]")
-            self.assertEqual(self.last_run()["counts"]["output_records"], 12)
+    def test_records_with_null_keys_are_summed_across_partitions(self):
+        self.write(b"".join(b'{"key":null,"time":%d,"value":1}\n' % time for time in range(1, 6)), "events.jsonl")
+        self.assertEqual(self.sums("--set", "workload.file=events.jsonl"), [("(null)", "5")])
+
+    def test_a_huge_cell_is_quoted_briefly_and_without_control_characters(self):
+        self.write(b"time,key,value\n1,a,\x1b[31m" + b"x" * 1_000_000)
+        refusal = self.wavetank("validate", "job.yaml", status=2)
+        self.assertLess(len(refusal), 300)
+        self.assertNotIn("\x1b", refusal)
+
+    def test_a_scenario_may_use_utf_16_and_capital_booleans(self):
+        self.write(SCENARIO.replace("value: value", "value: value, bounded: False").encode("utf-16"), "job.yaml")
+        self.assertEqual(len(self.sums()), 2)
 
 
 if __name__ == "__main__":
-    unittest.main(argv=sys.argv[:1] + sys.argv[3:])
+    unittest.main(argv=sys.argv[:1])
