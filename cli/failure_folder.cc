@@ -9,12 +9,14 @@
 #include "cli/output.h"
 #include "env/escape.h"
 #include "env/program_name.h"
+#include "io/checksum.h"
 #include "io/inputs.h"
 #include "io/output_file.h"
 #include "reports/ink.h"
 #include "reports/search_text.h"
 #include "reports/words.h"
 #include "scenarios/suite/reproducer.h"
+#include "scenarios/text/sources.h"
 
 namespace wavetank::cli {
 namespace {
@@ -72,7 +74,7 @@ std::string FailureFolder::free_path(const scenarios::Scenario& reproducer, uint
 }
 
 std::string FailureFolder::keep(const scenarios::Scenario& scenario, const scenarios::RunResult& result,
-                                const std::string& origin, const Reproduce& reproduce) {
+                                const std::string& origin, const Reproduce& reproduce, const std::string& draft) {
   if (request_.failures.empty()) return {};
   if (kept_[scenario.path] >= kMostOfScenario) {
     ++left_out_[scenario.name];
@@ -88,6 +90,7 @@ std::string FailureFolder::keep(const scenarios::Scenario& scenario, const scena
   // This very file has just been run, and shows the failure already.
   if (io::is_input(path)) return path;
   const bool replaces = std::filesystem::exists(path, refused);
+  if (!replaces && is_own(draft)) path = draft;
   const Result<void> written = io::write_file(
       path, scenarios::reproducer_text(reproducer, remarks(result, path, origin, reproduce), folder.string()));
   if (written) {
@@ -99,6 +102,10 @@ std::string FailureFolder::keep(const scenarios::Scenario& scenario, const scena
   if (!complained_) print_error("--failures: {}", escape::terminal(written.error().message));
   complained_ = true;
   return {};
+}
+
+bool FailureFolder::is_own(const std::string& path) const {
+  return written_.contains(path) && !io::is_edited(scenarios::read_scenario_file(path).value_or(""));
 }
 
 std::string FailureFolder::told() const {

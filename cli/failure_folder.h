@@ -27,8 +27,12 @@ class FailureFolder {
   /// could not be written, which is said on standard error once. A file of an earlier run is replaced by the same
   /// failure only: the same scenario and seed that break the same promises.
   /// `origin`: the command that came to it; "" : the run itself.
+  /// `draft`: an earlier reproducer of this very failure, or "". It is replaced, unless the user has edited it or a
+  /// file of an earlier run holds the failure already. In the latter case the caller may remove it.
   std::string keep(const scenarios::Scenario& scenario, const scenarios::RunResult& result,
-                   const std::string& origin = {}, const Reproduce& reproduce = {});
+                   const std::string& origin = {}, const Reproduce& reproduce = {}, const std::string& draft = {});
+  /// Whether this folder has written the file, and nobody has edited it since.
+  bool is_own(const std::string& path) const;
 
   /// How many are kept, how many are not, and what was there before: a line; "" when nothing was to be kept.
   std::string told() const;

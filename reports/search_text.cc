@@ -1,4 +1,5 @@
-// The terminal ends with the failure and its cause, because that is where it stops scrolling.
+// The report is short unless --verbose asks for the table of faults. It begins with the failures, because their
+// accounts may stand just above it.
 #include "reports/search_text.h"
 
 #include <fmt/format.h>
@@ -12,6 +13,7 @@
 #include "reports/contract_text.h"
 #include "reports/coverage_table.h"
 #include "reports/ink.h"
+#include "reports/search_answer.h"
 #include "reports/verdict.h"
 #include "reports/words.h"
 #include "reports/wrapped.h"
@@ -23,10 +25,6 @@ namespace {
 
 using scenarios::SearchedFault;
 using SearchState = SearchedFault::State;
-
-/// A search of at most so many also lists those that passed with a remark.
-constexpr size_t kFewFaults = 20;
-constexpr size_t kListedExits = 5;
 
 /// The first column has `width`, so that several tables line up. The name of any other is broken at its first space.
 std::string search_table_text(const Details::Table& table, size_t width, const Ink& ink) {
@@ -66,28 +64,59 @@ std::string coverage_text(const scenarios::RealSearch& search, const TerminalOpt
   return text;
 }
 
-std::string search_text(const scenarios::RealSearch& search, const TerminalOptions& options) {
-  const auto prose = [&](const std::string& text, size_t depth) {
-    return wrapped(fmt::format("{:{}}{}\n", "", depth, escape::terminal(text)), options.width());
-  };
-  std::string text = prose(search_sentence(search), 0);
-  // After a failure, its cause is the answer.
-  if (!search.found_after || options.verbose) text += coverage_text(search, options);
+std::string sentence_lines(const std::vector<std::string>& sentences, const TerminalOptions& options,
+                           size_t depth = 0) {
+  std::string text;
+  for (const std::string& sentence : sentences)
+    text += wrapped(fmt::format("{:{}}{}\n", "", depth, escape::terminal(sentence)), options.width());
+  return text;
+}
+
+std::string verbose_search_text(const scenarios::RealSearch& search, const TerminalOptions& options) {
+  std::string text = "\n" + sentence_lines({search_sentence(search)}, options) + coverage_text(search, options);
   for (const SearchedFault& fault : search.faults)
-    if (options.verbose || fault.state == SearchState::kFailed ||
-        (fault.state == SearchState::kPassed && !fault.reason.empty() && search.faults.size() <= kFewFaults) ||
-        (search.found_after && fault.state == SearchState::kDoubtful))
-      text += prose(fault.description + ": " + state_text(fault), 4);
-  const std::vector<std::string> exits = exit_sentences(search);
-  if (!exits.empty()) text += "\nProcesses exited and were restarted, which is a legitimate answer to a fault:\n";
-  for (size_t i = 0; i < exits.size(); ++i)
-    if (i < kListedExits || options.verbose) text += prose(exits[i], 2);
-  if (exits.size() > kListedExits && !options.verbose)
-    text += fmt::format("  … and {} more\n", exits.size() - kListedExits);
-  if (search.found_after) return text;
-  text += "\n";
-  for (const std::string& limit : search.limits) text += prose(limit, 0);
-  return text + (options.verbose ? "" : "--verbose lists each fault, and why some had no effect.\n");
+    text += sentence_lines({fault.description + ": " + state_text(fault)}, options, 4);
+  if (const std::vector<std::string> exits = exit_sentences(search); !exits.empty())
+    text += "\nProcesses exited and were restarted, which is a legitimate answer to a fault:\n" +
+            sentence_lines(exits, options, 2);
+  return text + "\n" + (search.found_after ? "" : sentence_lines(search.limits, options));
+}
+
+/// After a failure, its cause is the answer, so the short report says nothing else of that search.
+std::string searches_text(const scenarios::SuiteResult& suite, const TerminalOptions& options) {
+  std::string text;
+  for (const scenarios::RealSearch& search : joined_searches(suite)) {
+    if (options.verbose) {
+      text += verbose_search_text(search, options);
+    } else if (!search.found_after) {
+      text += "\n" + search_outcome_lines(search, options);
+      if (search.scenario == suite.real_searches.front().scenario)
+        text += sentence_lines(contract_sentences(suite), options);
+      text += sentence_lines(search_reservations(suite, search), options);
+    }
+  }
+  if (options.verbose) text += sentence_lines(contract_sentences(suite), options);
+  return text;
+}
+
+std::string failures_text(const scenarios::SuiteResult& suite, const std::vector<PrintedFailure>& printed,
+                          const TerminalOptions& options) {
+  std::string text;
+  for (const scenarios::RunResult& run : suite.runs) {
+    if (!failing(suite, run)) continue;
+    const scenarios::ScenarioResult* const scenario = scenario_of(suite, run);
+    // A run without faults can fail too, as in the comparison of two versions.
+    if (scenario == nullptr || run.ledger.empty()) {
+      text += "\n" + render_failure(run, suite.settings, options);
+      continue;
+    }
+    const auto known = std::ranges::find(printed, run.scenario, &PrintedFailure::scenario);
+    const bool is_printed = known != printed.end();
+    if (is_printed && !known->is_outdated && printed.size() > 1)
+      text += "\n" + sentence_lines({"More on this fault: " + scenario->summary}, options);
+    text += failure_conclusion(run, scenario->summary, is_printed ? &*known : nullptr, options);
+  }
+  return text;
 }
 
 }  // namespace
@@ -116,17 +145,19 @@ std::string cause_text(const scenarios::RunResult& run, const TerminalOptions& o
          (repeats.empty() ? "" : wrapped(fmt::format("{:{}}{}\n", "", depth, repeats), options.width()));
 }
 
+std::string unconfirmed_sentences(const scenarios::RealSearch& search) {
+  const auto first = std::ranges::find_if(search.faults, scenarios::is_unconfirmed);
+  if (first == search.faults.end() || search.found_after) return {};
+  const auto count = static_cast<uint64_t>(std::ranges::count_if(search.faults, scenarios::is_unconfirmed));
+  return fmt::format("{} stayed unconfirmed. Under the fault \"{}\", {}. ", counted(count, "failure"),
+                     first->description, first->reason);
+}
+
 std::string search_sentence(const scenarios::RealSearch& search) {
   const auto tried = static_cast<size_t>(std::ranges::count_if(search.faults, [](const SearchedFault& fault) {
     return fault.state != SearchState::kNotTried && fault.state != SearchState::kNoEffect;
   }));
-  std::string text;
-  if (const auto first = std::ranges::find_if(search.faults, scenarios::is_unconfirmed);
-      first != search.faults.end() && !search.found_after)
-    text = fmt::format(
-        "{} stayed unconfirmed. Under the fault \"{}\", {}. ",
-        counted(static_cast<uint64_t>(std::ranges::count_if(search.faults, scenarios::is_unconfirmed)), "failure"),
-        first->description, first->reason);
+  std::string text = unconfirmed_sentences(search);
   const std::string timelines = search.timelines == 0 ? "" : counted(search.timelines, "timeline") + " of ";
   text += fmt::format("The search of `{}` injected {} in {}{}, up to {} at once.", search.scenario,
                       counted(tried, "fault"), timelines, counted(search.runs, "run"), search.parallel_runs);
@@ -180,12 +211,16 @@ std::vector<std::string> exit_sentences(const scenarios::RealSearch& search) {
                                     kind.fault->description,
                                     kind.count > 1 ? fmt::format(" ({} such exits)", kind.count) : "",
                                     kind.exit->last_error.empty() ? "" : ": ", kind.exit->last_error));
-  const auto silent =
-      std::ranges::find_if(kinds, [](const Kind& each) { return scenarios::claims_success(*each.exit); });
-  if (silent != kinds.end())
-    sentences.insert(sentences.begin(), fmt::format("Warning: {} exited with code 0 after a fault. {}",
-                                                    silent->exit->node, scenarios::kSilentExitWarning));
+  if (std::string warning = silent_exit_warning(search); !warning.empty())
+    sentences.insert(sentences.begin(), std::move(warning));
   return sentences;
+}
+
+std::string silent_exit_warning(const scenarios::RealSearch& search) {
+  for (const SearchedFault& fault : search.faults)
+    if (const auto exit = std::ranges::find_if(fault.exits, scenarios::claims_success); exit != fault.exits.end())
+      return fmt::format("Warning: {} exited with code 0 after a fault. {}", exit->node, scenarios::kSilentExitWarning);
+  return {};
 }
 
 std::string state_text(const SearchedFault& fault) {
@@ -195,18 +230,17 @@ std::string state_text(const SearchedFault& fault) {
   return fault.reason.empty() ? word : fmt::format("{} ({})", word, fault.reason);
 }
 
-std::string render_searches(const Contents& contents, const TerminalOptions& options) {
+std::string render_searches(const Contents& contents, const TerminalOptions& options,
+                            const std::vector<PrintedFailure>& printed) {
   const scenarios::SuiteResult& suite = contents.suite;
   const Ink ink(options.color);
-  std::string text;
-  for (const scenarios::RealSearch& search : joined_searches(suite)) text += "\n" + search_text(search, options);
-  std::vector<std::string> lines = contract_sentences(suite);
-  for (std::string& known : known_failure_sentences(suite)) lines.push_back(std::move(known));
-  if (!lines.empty()) text += "\n";
-  for (const std::string& line : lines) text += wrapped(escape::terminal(line) + "\n", options.width());
-  for (const scenarios::RunResult& run : suite.runs)
-    if (failing(suite, run)) text += "\n" + render_failure(run, suite.settings, options);
-  text += changes_text(contents, options) + "\n" + wrapped(options.remark, options.width());
+  const std::string failures = failures_text(suite, printed, options);
+  std::string text = failures + searches_text(suite, options);
+  text += sentence_lines(known_failure_sentences(suite), options);
+  text += changes_text(contents, options) + wrapped(options.remark, options.width());
+  if (is_interrupted_after_failure(suite)) text += sentence_lines({kInterruptedAfterFailure}, options);
+  if (!options.verbose && failures.empty() && printed.empty())
+    text += ink.faint("--verbose and --html show the table of faults, and what no search tries.") + "\n";
   for (const scenarios::ScenarioResult& scenario : suite.scenarios)
     for (const std::string& reason : scenario.reasons)
       text += wrapped(fmt::format("? {}\n", escape::terminal(reason)), options.width());

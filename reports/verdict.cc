@@ -56,7 +56,7 @@ std::string untried_remark(const scenarios::SuiteResult& suite) {
   uint64_t cells = 0;
   for (const scenarios::RealSearch& search : joined_searches(suite))
     cells += static_cast<uint64_t>(std::ranges::count_if(search.cells, scenarios::is_untried));
-  return cells == 0 ? "" : ", with " + counted(cells, "cell") + " of the table untried";
+  return cells == 0 ? "" : ", with " + counted(cells, "kind") + " of fault untried";
 }
 
 std::string with_rest(std::string word, const SuiteVerdict& verdict) {
@@ -72,11 +72,18 @@ std::string SuiteVerdict::in_capitals() const { return with_rest(reports::in_cap
 
 std::string SuiteVerdict::in_a_sentence() const { return with_rest(in_small_letters(word), *this); }
 
+bool is_interrupted_after_failure(const scenarios::SuiteResult& suite) {
+  return suite.interrupted && std::ranges::any_of(suite.real_searches, [](const scenarios::RealSearch& search) {
+           return search.found_after.has_value();
+         });
+}
+
 SuiteVerdict verdict_of(const Contents& contents) {
   SuiteVerdict verdict = verdict_for(scenarios::exit_code(contents.suite));
   const auto crashed = [](const scenarios::RunResult& run) { return run.outcome == scenarios::Outcome::kCrashed; };
   if (verdict.exit_code == codes::kOwnFailure && std::ranges::none_of(contents.suite.runs, crashed))
     verdict.word = "Too slow";
+  if (is_interrupted_after_failure(contents.suite)) verdict = {"Failed", "bad", codes::kInterrupted};
   const bool worse = contents.comparison != nullptr && contents.comparison->regressed > 0;
   if (worse && (verdict.exit_code == codes::kHeld || verdict.exit_code == codes::kInconclusive))
     return {"Worse than before", "bad", codes::kDifferent};

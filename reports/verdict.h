@@ -16,13 +16,19 @@ struct SuiteVerdict {
   /// "" : nothing.
   std::string but = {};
   std::string scope = {};  ///< to which a pass is limited: "quick: 25 of 160 faults"; "": none
-  std::string basis = {};  ///< of real runs: "in wall time, with 6 cells of the table untried"
+  std::string basis = {};  ///< of real runs: "in wall time, with 6 kinds of fault untried"
 
   /// "PASSED", and what takes from it.
   std::string in_capitals() const;
   /// "passed", and what takes from it.
   std::string in_a_sentence() const;
 };
+
+/// Whether a search had confirmed a failure before the interruption. The verdict is then "Failed", with the exit code
+/// of an interruption.
+bool is_interrupted_after_failure(const scenarios::SuiteResult& suite);
+inline constexpr const char* kInterruptedAfterFailure =
+    "The test was interrupted after it had confirmed a failure, which may not be fully shrunk.";
 
 /// That of scenarios::exit_code(); but what held, or could not be decided, and became worse than in the baseline is
 /// "Worse than before", with the exit code of a failure.

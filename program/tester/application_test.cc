@@ -28,8 +28,7 @@ namespace wavetank::cli {
 namespace {
 
 constexpr std::string_view kReferenceNote =
-    "The reference is the application's own output without faults. It finds what faults change, not what is always "
-    "wrong.\n";
+    "Results are compared with runs without faults, so a bug that needs no fault goes unnoticed.\n";
 
 class ApplicationTest {
  public:
@@ -56,7 +55,8 @@ class ApplicationTest {
     remark += fault_free_.remark;
     if (!fault_free_.learning) return fault_free_.suite;
     runs_.use_learning(*fault_free_.learning);
-    std::ranges::for_each(real::findings_of(fault_free_), print_progress);
+    clear_status();
+    std::ranges::for_each(real::findings_of(fault_free_, request_.verbose), print_progress);
     if (keep) {
       Result<scenarios::Scenario> kept = keep(real::with_learning(fault_free_.scenario, runs_.learning()));
       if (!kept) return tl::unexpected(kept.error());
@@ -157,6 +157,7 @@ class ApplicationTest {
                       .longest_work = wanted.longest_work,
                       .archives = archives};
       for (const auto& [seed, variant] : batch.inputs) batch.seeds.push_back(seed);
+      show_status("Running the application without faults, to learn its results.");
       return runs_.run(batch);
     };
     return {.run = run,
@@ -279,8 +280,10 @@ int test_scenarios(const Request& request, const std::vector<scenarios::Scenario
     whole = whole ? scenarios::joined(std::move(*whole), std::move(*part)) : std::move(*part);
     if (const int code = scenarios::exit_code(*whole); code == kInterrupted || code == kUsageError) break;
   }
-  const int code = runs.report(std::move(whole).value_or(scenarios::SuiteResult()),
-                               remark + std::string(by_reference ? kReferenceNote : ""));
+  scenarios::SuiteResult suite = std::move(whole).value_or(scenarios::SuiteResult());
+  const bool has_failure = std::ranges::any_of(suite.scenarios, [](const auto& each) { return each.failing > 0; });
+  if (by_reference && !has_failure) remark += kReferenceNote;
+  const int code = runs.report(std::move(suite), remark);
   if (code == kHeld && !next_step.empty()) say(next_step);
   return code;
 }

@@ -120,7 +120,7 @@ std::optional<real::ControlRun> PreviousVersion::try_alone(const scenarios::Scen
   const bool is_interrupted = runs_.options().stop != nullptr && *runs_.options().stop != 0;
   if (failed.faults.faults.empty() || !run.real || is_interrupted || request_.command == Command::kReplay)
     return std::nullopt;
-  print_progress("Trying the same plan with only the previous version.");
+  show_status("Trying the same plan with only the previous version.");
   const real::ControlRun control = control_of(failed, run);
   real::note_previous_alone(control, run);
   return control;

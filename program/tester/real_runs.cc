@@ -31,6 +31,7 @@
 #include "real/judge/full_timeline.h"
 #include "real/judge/judge.h"
 #include "real/record/file.h"
+#include "real/reference/keeper.h"
 #include "real/run/host_facts.h"
 #include "real/run/kept_brokers.h"
 #include "real/run/model_jobs.h"
@@ -41,6 +42,7 @@
 #include "real/search/progress_file.h"
 #include "reports/baseline.h"
 #include "reports/ink.h"
+#include "reports/search_text.h"
 #include "reports/terminal.h"
 #include "reports/verdict.h"
 #include "reports/words.h"
@@ -86,6 +88,15 @@ std::string relation_to(const scenarios::Reproduction& kept, const real::Experim
   return start + fmt::format("it differs in {}.", fmt::join(names, ", "));
 }
 
+std::string shrink_time_text(const ShrinkRequest& request) {
+  if (request.budget == "auto") return format_option(kRealShrinkBudget);
+  return request.budget.empty() ? "1min" : request.budget;
+}
+
+std::string record_beside(const std::string& reproducer) {
+  return std::filesystem::path(reproducer).replace_extension().string() + std::string(real::kRecordEnding);
+}
+
 std::string real_options_text(const RealRequest& request) {
   return fmt::format("{}{}{}", request.kafka_home.empty() ? "" : " --kafka-home " + escape::shell(request.kafka_home),
                      request.isolated ? "" : " --no-isolation",
@@ -96,9 +107,8 @@ std::string real_options_text(const RealRequest& request) {
 
 }  // namespace
 
-void print_progress(const std::string& line) { fmt::print(stderr, "{}\n", escape::terminal(line)); }
-
 int real_failure(const Error& error) {
+  clear_status();
   if (was_interrupted()) return kInterrupted;
   print_error("{}", escape::terminal(error.message));
   for (const std::string& line : lines_of(error.hint))
@@ -165,10 +175,12 @@ tl::expected<std::unique_ptr<RealRuns>, int> RealRuns::open(const Request& reque
   const auto refuse = [](const std::string& message) {
     return tl::unexpected(real_failure({ErrorCode::kInvalid, message}));
   };
+  set_up_progress(request);
   std::unique_ptr<RealRuns> runs(new RealRuns(request, std::move(settings)));
   for (const auto& [flag, text, time] :
        {std::tuple("--budget: ", request.real.budget.empty() ? "30min" : request.real.budget, &runs->budget_),
         std::tuple("--outage-budget: ", request.real.outage_budget, &runs->outage_budget_),
+        std::tuple("--shrink: ", shrink_time_text(request.shrink), &runs->shrink_time_),
         std::tuple("--longest-outage: ", request.real.longest_outage, &runs->longest_outage_)})
     if (const Result<void> read = parse_option(text, *time); !read || *time < 0_s)
       return refuse(flag + (read ? "it must not be negative" : read.error().message));
@@ -182,8 +194,6 @@ tl::expected<std::unique_ptr<RealRuns>, int> RealRuns::open(const Request& reque
     return refuse("--timeout: " + read.error().message);
   if (!request.replay.until.empty() && !parse_option(request.replay.until, runs->replay_until_))
     return refuse("--until: a replay of real programs takes a time, such as 12.5s");
-  if (const std::string wrong = FailureShrinker(request, {}, nullptr).understand(); !wrong.empty())
-    return refuse("--shrink: " + wrong);
   if (request.real.deterministic && request.real.wall_time)
     return refuse("--wall-time cannot be combined with --deterministic or --check-determinism");
   if (request.real.deterministic && !request.real.isolated)
@@ -220,7 +230,7 @@ tl::expected<std::unique_ptr<RealRuns>, int> RealRuns::open(const Request& reque
 void RealRuns::use_virtual_time(bool wanted) {
   if (std::exchange(options_.deterministic, wanted) == wanted || given_real_options) return;
   real::RealOptions with_progress = options_;
-  with_progress.progress = [](const std::string& line) { fmt::print(stderr, "{}\n", line); };
+  with_progress.progress = print_progress;
   options_.kafka.prepared = wanted ? real::prepare_for_virtual_time(with_progress) : "";
 }
 
@@ -255,11 +265,14 @@ scenarios::RunResult RealRuns::run_one(const scenarios::Scenario& scenario, uint
     options.platforms.wall_time = batch.archives->observing(options.platforms.wall_time);
   options.minimal_environment = scenario.reproduces.environment == "minimal";
   const std::string title = escape::terminal(fmt::format("{}, seed {}", scenario.name, seed));
-  ::dprintf(terminal_.number(), "real run: %s%s\n", title.c_str(),
-            options.burst ? ", without faults, with a burst of input"
-            : scenario.faults.faults.empty() && !real::has_duplicated_input(scenario) ? ", without faults"
-                                                                                      : "");
-  if (batch.origin.empty() || request_.verbose || !request_.real.keep.empty())
+  const bool prints_stages = batch.origin.empty() || request_.verbose || !request_.real.keep.empty();
+  // A test shows a status for its own runs.
+  if (prints_stages || (batch.inputs.empty() && !batch.is_control))
+    ::dprintf(terminal_.number(), "real run: %s%s\n", title.c_str(),
+              options.burst ? ", without faults, with a burst of input"
+              : scenario.faults.faults.empty() && !real::has_duplicated_input(scenario) ? ", without faults"
+                                                                                        : "");
+  if (prints_stages)
     options.progress = [&, label = options.parallel_runs > 1 ? title + ": " : ""](const std::string& stage) {
       ::dprintf(terminal_.number(), "  %s%s\n", label.c_str(), escape::terminal(stage).c_str());
     };
@@ -404,20 +417,30 @@ void RealRuns::keep_failure(const scenarios::Scenario& scenario, scenarios::RunR
     record = &reviewed.emplace(*record);
     reviewed->header.controls.push_back(*control);
   }
+  write_failure(scenario, run, origin, record);
+}
+
+void RealRuns::write_failure(const scenarios::Scenario& scenario, scenarios::RunResult& run, const std::string& origin,
+                             const real::Record* record) {
+  clear_status();
   const bool tested = real::application_of(scenario) != nullptr || request_.real.testing;
   const auto test_command = [&](const std::string& path) {
     return fmt::format("wavetank test {}{}", escape::shell(path), real_options_text(request_.real));
   };
-  run.reproducer = failures_.keep(scenario, run, origin, tested ? FailureFolder::Reproduce(test_command) : nullptr);
+  const std::string draft = run.reproducer;
+  run.reproducer =
+      failures_.keep(scenario, run, origin, tested ? FailureFolder::Reproduce(test_command) : nullptr, draft);
   if (!origin.empty()) run.command = origin;
   if (run.reproducer.empty()) return;
+  if (std::error_code ignored; draft != run.reproducer && failures_.is_own(draft))
+    for (const std::string& file : {draft, record_beside(draft), real::reference_beside(draft)})
+      std::filesystem::remove(file, ignored);
   if (on_reproducer_) on_reproducer_(run.reproducer, scenario);
   if (tested)
     run.command = test_command(run.reproducer);
   else if (!origin.empty())
     run.command = fmt::format("wavetank run {} --seed {} {}", escape::shell(run.reproducer), run.seed, run.options);
-  const std::string path =
-      std::filesystem::path(run.reproducer).replace_extension().string() + std::string(real::kRecordEnding);
+  const std::string path = record_beside(run.reproducer);
   if (record != nullptr && run.real && write_or_complain(path, real::record_bytes(*record))) run.real->record = path;
 }
 
@@ -433,6 +456,7 @@ void RealRuns::shrink(const RealBatch& batch, scenarios::SuiteResult& suite) {
 }
 
 int RealRuns::report(scenarios::SuiteResult suite, const std::string& remark) {
+  clear_status();
   suite.build = this_build();
   suite.date = date_of_run();
   suite.settings = settings_;
@@ -448,7 +472,9 @@ int RealRuns::report(scenarios::SuiteResult suite, const std::string& remark) {
   const reports::Contents contents{suite, comparison ? &*comparison : nullptr};
   const auto unstarted =
       std::ranges::find(suite.runs, scenarios::Outcome::kSetUpFailed, &scenarios::RunResult::outcome);
-  if (unstarted == suite.runs.end() || !std::ranges::all_of(suite.runs, failed_to_start))
+  if (!printed_.empty() && !comparison)
+    say(reports::render_searches(contents, terminal, printed_), columns(request_));
+  else if (unstarted == suite.runs.end() || !std::ranges::all_of(suite.runs, failed_to_start))
     say(suite.planned == 1 && suite.runs.size() == 1 ? reports::render_run(contents, terminal)
                                                      : reports::render_suite(contents, terminal),
         columns(request_));

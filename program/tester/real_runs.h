@@ -11,11 +11,13 @@
 #include "cli/command_line.h"
 #include "cli/failure_folder.h"
 #include "io/descriptor.h"
+#include "program/tester/progress.h"
 #include "real/application/learning.h"
 #include "real/record/spool.h"
 #include "real/reference/fault_free_runs.h"
 #include "real/run/class_archives.h"
 #include "real/run/real_run.h"
+#include "reports/search_failure.h"
 #include "scenarios/suite/suite.h"
 
 namespace wavetank::cli {
@@ -55,7 +57,13 @@ class RealRuns {
   /// Prints the report, with `remark` below it, and writes the documents. Returns the exit code.
   int report(scenarios::SuiteResult suite, const std::string& remark = {});
 
-  /// Writes the reproducer and, unless that is null, the record. `origin` is as in RealBatch.
+  /// Writes the reproducer and, unless that is null, the record. They replace the files that `run` names already.
+  /// `origin` is as in RealBatch.
+  void write_failure(const scenarios::Scenario& scenario, scenarios::RunResult& run, const std::string& origin,
+                     const real::Record* record);
+  /// The report will not repeat that failure's account.
+  void note_printed(reports::PrintedFailure failure) { printed_.push_back(std::move(failure)); }
+  /// As write_failure(), after the review of on_failure().
   void keep_failure(const scenarios::Scenario& scenario, scenarios::RunResult& run, const std::string& origin,
                     const real::Record* record);
 
@@ -83,6 +91,7 @@ class RealRuns {
   Duration longest_error() const { return longest_error_; }
   Duration longest_outage() const { return longest_outage_; }
   Duration outage_budget() const { return outage_budget_; }
+  Duration shrink_time() const { return shrink_time_; }
   const real::RealOptions& options() const { return options_; }
 
   /// Later runs are judged by what the runs without faults have shown.
@@ -117,10 +126,12 @@ class RealRuns {
   Duration longest_error_ = 60_s;
   Duration longest_outage_;
   Duration outage_budget_;
+  Duration shrink_time_;  // for each failure of a search
   Duration replay_until_ = Time::never() - Time{};
   Time began_;
   Time test_began_;
   std::string remark_;
+  std::vector<reports::PrintedFailure> printed_;
   std::set<std::string> files_read_;  // hashes
   bool written_ = true;
 };
@@ -139,7 +150,5 @@ void use_real_options(real::RealOptions options);
 std::optional<real::KafkaInstallation> check_machine(const RealRequest& request, bool with_kafka);
 /// Prints the error with its hint, and returns the exit code.
 int real_failure(const Error& error);
-/// Prints a line about a run in progress to standard error.
-void print_progress(const std::string& line);
 
 }  // namespace wavetank::cli

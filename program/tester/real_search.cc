@@ -4,23 +4,20 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <filesystem>
 
 #include "cli/build.h"
+#include "cli/interruption.h"
 #include "cli/run_one.h"
 #include "env/escape.h"
 #include "io/inputs.h"
+#include "program/tester/search_failures.h"
 #include "real/kafka/servers.h"
 #include "real/record/file.h"
-#include "real/search/exact_seed.h"
 #include "real/search/progress_file.h"
 #include "real/search/search.h"
-#include "real/search/trial_verdict.h"
 #include "real/spec/versions.h"
 #include "scenarios/suite/pool.h"
 #include "scenarios/suite/real_search.h"
-#include "scenarios/suite/verdict.h"
-#include "scenarios/text/reader.h"
 
 namespace wavetank::cli {
 namespace {
@@ -47,31 +44,9 @@ real::SearchSettings search_settings(const Request& request, const RealRuns& run
           .longest_outage = runs.longest_outage(),
           .outage_budget = runs.outage_budget(),
           .reserve = has_budget ? 0_s : kDefaultBudget - kDefaultFurtherBudget,
-          .quick = request.real.quick};
-}
-
-void name_outlasted_limit(real::FoundFailure& failure) {
-  std::optional<scenarios::RealRun>& real = failure.run.real;
-  if (!real || !real->cause || failure.trial.limit.empty()) return;
-  real->cause->story += real->cause->pattern == "job-failed"
-                            ? " The setting that limits the outage is restart-strategy."
-                            : " " + failure.trial.limit;
-  if (!real->causes.empty()) real->causes.front() = *real->cause;
-}
-
-/// A run in another environment may have replaced the failure's own, so the sentences name no times.
-void add_narrowness(real::FoundFailure& failure) {
-  std::optional<scenarios::RealRun>& real = failure.run.real;
-  if (!real || !real->cause || failure.narrowness.empty()) return;
-  real->cause->story += " " + failure.narrowness;
-  if (!real->causes.empty()) real->causes.front() = *real->cause;
-}
-
-/// A requested row, such as a deploy, rarely fails by a race. A seed in virtual time would then only cost minutes.
-bool fails_every_time(const real::FoundFailure& failure) {
-  const std::optional<scenarios::RealRun>& real = failure.run.real;
-  return failure.trial.requested && real && !real->deterministic && real->repeats > 1 &&
-         real->failed_repeats == real->repeats;
+          .quick = request.real.quick,
+          .show_status = show_status,
+          .shrink_time = runs.shrink_time()};
 }
 
 void keep_unconfirmed(const Request& request, const real::Record& record, scenarios::RealSearch& search) {
@@ -121,30 +96,19 @@ Result<scenarios::SuiteResult> run_search(const Request& request, real::SearchSu
   // A reproducer measures the commit interval again, and its digest must not depend on that.
   if (real::ApplicationSpec* const spec = real::application_of(subject.scenario))
     spec->settle = std::max(spec->settle, 1_s * (runs.learning().run.commit_interval * 4 / 3_s + 1));
-  const real::SearchSettings settings = search_settings(request, runs);
+  SearchFailures failures(request, origin, runs);
+  real::SearchSettings settings = search_settings(request, runs);
+  settings.note_failure = [&](const real::FoundFailure& failure) { failures.announce(failure); };
   Result<real::SearchResult> found = resume_search(request, subject, runs, settings);
   runs.keep_brokers(false);
   if (!found) return tl::unexpected(found.error());
   scenarios::SuiteResult suite = std::move(fault_free);
-  size_t number = request.shard.index;
-  for (real::FoundFailure& failure : found->failures) {
-    if (number > 1) failure.run.scenario = failure.scenario.name += fmt::format("-{}", number);
-    number += request.shard.count;
-    failure.scenario.text =
-        scenarios::write_scenario(failure.scenario, std::filesystem::absolute(failure.scenario.path).parent_path());
-    if (!fails_every_time(failure)) real::give_exact_seed(failure, settings);
-    real::accept_known_failures(failure.scenario, real::faults_of_trial(failure.trial), failure.run);
-    name_outlasted_limit(failure);
-    add_narrowness(failure);
-    runs.keep_failure(failure.scenario, failure.run, origin, failure.record ? &*failure.record : nullptr);
-    suite.scenarios.push_back(scenarios::judge(asked_of_real(failure.scenario), {&failure.run}, true));
-    suite.runs.push_back(std::move(failure.run));
-    ++suite.planned;
-  }
+  for (real::FoundFailure& failure : found->failures) failures.conclude(std::move(failure), settings, suite);
+  clear_status();
   for (const real::Record& record : found->unconfirmed)
     if (!request.failures.empty()) keep_unconfirmed(request, record, found->summary);
   suite.real_searches.push_back(std::move(found->summary));
-  suite.interrupted = found->interrupted;
+  suite.interrupted = found->interrupted || was_interrupted();
   if (request.shard.count > 1) suite.shard = fmt::format("{}/{}", request.shard.index, request.shard.count);
   scenarios::add_search_doubts(suite);
   return suite;

@@ -152,12 +152,13 @@ void describe_test(CLI::App& command, TestRequest& own, Request& request, Option
             "Stop after N failures (default: 1, or all runs of the scenario's own faults)");
   command
       .add_flag("--shrink{auto}", request.shrink.budget,
-                "Shrink the scenario's own faults if they fail, for at most TIME (default: 10min)")
+                "Shrink a failure for at most TIME (default: 10min); a search shrinks for 1min without this option")
       ->type_name("[=TIME]");
   add_text(command, "--failures", request.failures, "DIR",
            "Write reproducers and records to this directory (default: wavetank-failures)");
   command.add_flag("--timeline", request.timeline, "Show the full timeline of a failing run");
   add_verbose(command, request);
+  command.get_option("--verbose")->description("Also print the table of faults, each check and all progress");
   add_documents(command, request, false);
   add_text(command, "--format", texts.format, "human|github",
            "github also prints annotations and writes a summary to GITHUB_STEP_SUMMARY");

@@ -75,7 +75,7 @@ class FaultFreeRuns {
     if (!kept) return tl::unexpected(kept.error());
     kept_ = std::move(*kept);
     if (kept_ && kept_->needed_records < needed_records_) extend_input({kept_->needed_records, needs_.longest});
-    if (needed_records_ != 0) report_input("The search needs more input");
+    if (needed_records_ != 0) report_input("Input must flow before, during and after each fault");
     return {};
   }
 

@@ -50,7 +50,7 @@ Result<FaultFreeOutcome> run_without_faults(const scenarios::Scenario& scenario,
 
 /// These two need an outcome with a learning.
 SearchSubject subject_of(const FaultFreeOutcome& outcome, const Setup& setup);
-/// What the runs have shown, as lines for the user.
-std::vector<std::string> findings_of(const FaultFreeOutcome& outcome);
+/// What the runs have shown, as lines for the user. `verbose` adds the clients' settings.
+std::vector<std::string> findings_of(const FaultFreeOutcome& outcome, bool verbose);
 
 }  // namespace wavetank::real

@@ -29,7 +29,7 @@ SearchSubject subject_of(const FaultFreeOutcome& outcome, const Setup& setup) {
   return subject;
 }
 
-std::vector<std::string> findings_of(const FaultFreeOutcome& outcome) {
+std::vector<std::string> findings_of(const FaultFreeOutcome& outcome, bool verbose) {
   const ApplicationSpec* const spec = application_of(outcome.scenario);
   const Record& first = outcome.records.steady.front();
   std::vector<std::string> lines;
@@ -39,10 +39,15 @@ std::vector<std::string> findings_of(const FaultFreeOutcome& outcome) {
                                 output.doubt.empty() ? output.summary : "cannot be judged: " + output.doubt));
   if (const std::set<std::string> internal = internal_topics(first); !internal.empty())
     lines.push_back(fmt::format("not judged: {}", fmt::join(internal, ", ")));
-  for (const scenarios::ClientFact& fact : outcome.suite.runs.front().real.value_or(scenarios::RealRun()).clients)
-    lines.push_back(fmt::format("{}: {}", fact.name, fact.value));
-  for (std::string& line : lines) line.insert(0, "  ");
-  lines.insert(lines.begin(), "Without faults:");
+  if (const std::optional<scenarios::RealRun>& real = outcome.suite.runs.front().real; real && verbose)
+    for (const scenarios::ClientFact& fact : real->clients)
+      lines.push_back(fmt::format("{}: {}", fact.name, fact.value));
+  // Only what the comparison cannot see is news.
+  constexpr std::string_view kSeesAll = "; the comparison would detect lost, duplicated or altered results";
+  for (std::string& line : lines)
+    if (!verbose && line.ends_with(kSeesAll)) line.resize(line.size() - kSeesAll.size());
+  for (std::string& line : lines) line.insert(0, lines.size() == 1 ? "Without faults, " : "  ");
+  if (lines.size() > 1) lines.insert(lines.begin(), "Without faults:");
   if (std::string unused = spec != nullptr ? unused_kafka_remark(*spec, first) : ""; !unused.empty())
     lines.push_back(std::move(unused));
   return lines;

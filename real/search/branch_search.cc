@@ -78,7 +78,7 @@ void BranchSearch::report_status() {
     const Duration each = (context_.elapsed() - began_) / static_cast<int64_t>(timelines_);
     text += context_.estimate_text(context_.elapsed() + each * static_cast<int64_t>(count - done));
   }
-  context_.report_progress(text);
+  context_.show_status(text);
 }
 
 std::vector<size_t> BranchSearch::next_round() {
@@ -162,8 +162,7 @@ void BranchSearch::take_run(size_t index, const BatchEntry& entry, RealOutcome r
   const std::optional<MissedMoment> missed = judge_single_run(entry.scenario, trial, run, outcome);
   if (missed && missed->by_luck && further_seeds_[index] + 1 < kTriesOfMoment) {
     ++further_seeds_[index];
-    return context_.report_progress(
-        fmt::format("Again with another seed: {} ({}).", trial.description, missed->reason));
+    return context_.show_status(fmt::format("Again with another seed: {} ({}).", trial.description, missed->reason));
   }
   // A pass counts only if input has followed the faults.
   const Time began = Time{} + start_of_faults(context_.subject, trial);
@@ -274,7 +273,7 @@ void BranchSearch::note(TrialOutcome outcome) {
   const size_t index = outcome.trial;
   const State state = outcome.state;
   if (state == State::kKnown)
-    context_.report_progress(
+    context_.show_status(
         fmt::format("Known failure: {} ({}).", agenda_.trials()[index].description, outcome.known.at(0).name));
   agenda_.note(std::move(outcome));
   if (state == State::kNoEffect && index < agenda_.generated_count()) agenda_.find_substitute(index);
@@ -284,7 +283,7 @@ void BranchSearch::note(TrialOutcome outcome) {
 void BranchSearch::settle_failure(size_t index, Tried tried) {
   const Trial& trial = agenda_.trials()[index];
   BatchEntry entry = entry_of(index);
-  context_.report_progress(
+  context_.show_status(
       fmt::format("Candidate: {} ({}). Repeating it in a fresh run.", trial.description, tried.outcome.reason));
   RealOutcome fresh = run_fresh(context_, entry);
   TrialOutcome outcome = tried.outcome;
@@ -297,12 +296,11 @@ void BranchSearch::settle_failure(size_t index, Tried tried) {
   if (outcome.state != State::kFailed) return;
 
   ++found_;
-  std::optional<Duration>& found_after = context_.result.summary.found_after;
-  found_after = found_after.value_or(context_.elapsed());
-  context_.report_progress(fmt::format("Confirmed: {}.", trial.description));
   FoundFailure failure{std::move(entry.scenario), std::move(fresh.result), std::move(fresh.record), trial};
   if (!is_same) failure.run.caveats.emplace_back("The branch that found this failure differed from this fresh run.");
-  if (trial.outage == 0_s && goes_on()) narrow_failure(context_, failure);
+  const bool narrows = trial.outage == 0_s && goes_on();
+  const Time deadline = context_.announce(failure, narrows);
+  if (narrows) narrow_failure(context_, failure, deadline);
   context_.result.failures.push_back(std::move(failure));
 }
 

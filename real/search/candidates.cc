@@ -24,7 +24,7 @@ void Candidates::add(size_t trial) {
   if (entry == entries_.end()) entry = entries_.insert(entry, Entry{trial});
   if (!context_.agenda.outcome(trial).proven || entry->is_confirmed() || has_enough()) return;
   take_witness(*entry, trial);
-  if (entry->witness) announce(context_.agenda.trials()[trial]);
+  if (entry->witness) announce(*entry);
   const bool settled = entry->witness ? context_.subject.costly : entry->known.has_value();
   if (!settled) return;
   end(*entry);
@@ -48,8 +48,8 @@ void Candidates::poll(bool may_begin) {
     for (const scenarios::ChildEnding& ending : entry.runs->wait(0_s)) take_attempt(entry, ending);
   }
   std::erase_if(entries_, [&](Entry& entry) {
-    const bool late = scenarios::wall_clock() > context_.settings.deadline && entry.confirmation &&
-                      (entry.is_confirmed() || (!entry.is_likely() && entry.runs->idle()));
+    const bool late = scenarios::wall_clock() > deadline_of(entry) &&
+                      (entry.is_confirmed() || (entry.confirmation && !entry.is_likely() && entry.runs->idle()));
     const bool ends =
         late || (entry.confirmation && entry.confirmation->is_done()) || (has_enough() && !entry.is_confirmed());
     if (ends) end(entry);
@@ -67,7 +67,7 @@ void Candidates::begin(Entry& entry) {
   const Trial& trial = agenda.trials()[entry.trial];
   const TrialOutcome& outcome = agenda.outcome(entry.trial);
   if (!entry.witness)
-    context_.report_progress(
+    context_.show_status(
         fmt::format("Candidate: {} ({}). Repeating it with real waiting.", trial.description, outcome.reason));
   std::optional<std::pair<Trial, Duration>> previous;
   if (const auto before = static_cast<size_t>(outcome.previous); outcome.previous >= 0)
@@ -99,17 +99,18 @@ void Candidates::start_attempts(Entry& entry) {
 }
 
 void Candidates::take_attempt(Entry& entry, const scenarios::ChildEnding& ending) {
+  if (context_.is_interrupted()) return;  // which has ended the run, so it is no repetition
   const Confirmation::Attempt attempt = entry.attempts.at(ending.token);
   const scenarios::RunResult died = set_up_failure(entry.confirmation->plan(attempt.plan).scenario, attempt.seed,
                                                    {ErrorCode::kInputOutput, ending.trouble});
   const bool known = entry.is_confirmed();
   scenarios::RunResult run = decode<scenarios::RunResult>(ending.answer).value_or(died);
   note_if_known(entry, entry.confirmation->plan(attempt.plan).scenario, run);
-  const bool has_time = scenarios::wall_clock() + ending.wall_time < context_.settings.deadline;
+  const bool has_time = scenarios::wall_clock() + ending.wall_time < deadline_of(entry);
   entry.confirmation->finish(attempt, std::move(run), has_time && (entry.is_confirmed() || !entry.known));
   const Confirmation::Plan& plan = entry.confirmation->plan(attempt.plan);
   if (!entry.is_confirmed() && has_failed(plan.runs.back())) take_witness(entry, ending.token);
-  if (!known && entry.is_confirmed()) announce(plan.trial);
+  if (!known && entry.is_confirmed()) announce(entry);
 }
 
 void Candidates::take_witness(Entry& entry, uint64_t key) {
@@ -150,29 +151,29 @@ bool Candidates::has_other_cause(const Entry& entry) const {
   return !run.real->acceptance.empty();
 }
 
-void Candidates::announce(const Trial& trial) {
+void Candidates::announce(Entry& entry) {
   ++confirmed_;
-  if (!context_.result.summary.found_after) context_.result.summary.found_after = context_.elapsed();
-  context_.report_progress(fmt::format("Confirmed: {}.{}", trial.description,
-                                       context_.subject.costly ? "" : " Shrinking and repeating the plan."));
+  if (const std::optional<FoundFailure> failure = failure_of(entry))
+    entry.deadline = context_.announce(*failure, /*shrinks=*/!context_.subject.costly);
+  entry.confirmed_at = scenarios::wall_clock();
 }
 
 void Candidates::end(Entry& entry) {
   using enum scenarios::SearchedFault::State;
   entry.runs.reset();
   const std::string reason = context_.agenda.outcome(entry.trial).reason;
-  if (const Confirmation::Plan* const plan = entry.failed_plan())
-    keep_failure(entry, *plan);
-  else if (entry.witness)
-    keep_witness(entry, *entry.witness);
-  if (entry.is_confirmed()) return context_.agenda.conclude(entry.trial, kFailed, reason);
+  if (std::optional<FoundFailure> failure = failure_of(entry)) {
+    failure->shrunk_for = scenarios::wall_clock() - entry.confirmed_at;
+    context_.result.failures.push_back(std::move(*failure));
+    return context_.agenda.conclude(entry.trial, kFailed, reason);
+  }
   if (entry.known && !has_other_cause(entry))
     return context_.agenda.conclude(entry.trial, entry.known->state, entry.known->reason, entry.known->known);
   std::string sequel = "the search ended before that was confirmed";
   if (entry.confirmation && entry.confirmation->is_done()) {
     const auto [held, runs] = entry.confirmation->passed_runs();
-    context_.report_progress(fmt::format("Not confirmed: {} passed {} of {} runs.",
-                                         context_.agenda.trials()[entry.trial].description, held, runs));
+    context_.show_status(fmt::format("Not confirmed: {} passed {} of {} runs.",
+                                     context_.agenda.trials()[entry.trial].description, held, runs));
     sequel = fmt::format("then passed {} of {} runs of its own", held, runs);
   }
   context_.agenda.conclude(entry.trial, kDoubtful,
@@ -181,7 +182,13 @@ void Candidates::end(Entry& entry) {
     context_.result.unconfirmed.push_back(std::move(*record));
 }
 
-void Candidates::keep_witness(const Entry& entry, FoundFailure witness) {
+std::optional<FoundFailure> Candidates::failure_of(const Entry& entry) const {
+  if (const Confirmation::Plan* const plan = entry.failed_plan()) return failure_of_plan(entry, *plan);
+  if (entry.witness) return failure_of_witness(entry, *entry.witness);
+  return std::nullopt;
+}
+
+FoundFailure Candidates::failure_of_witness(const Entry& entry, FoundFailure witness) const {
   const uint32_t original_runs = context_.agenda.outcome(entry.trial).position < 0 ? 1 : 0;
   if (std::optional<scenarios::RealRun>& real = witness.run.real) {
     real->failed_repeats = original_runs;
@@ -191,11 +198,11 @@ void Candidates::keep_witness(const Entry& entry, FoundFailure witness) {
   if (original_runs == 0)
     witness.run.caveats.emplace_back(
         "This run of the search took no shortcut. Its reproducer has only the last fault, and a steady input.");
-  context_.result.failures.push_back(std::move(witness));
+  return witness;
 }
 
-void Candidates::keep_failure(const Entry& entry, const Confirmation::Plan& plan) {
-  FoundFailure& found = context_.result.failures.emplace_back(FoundFailure{plan.scenario, *plan.first_failure()});
+FoundFailure Candidates::failure_of_plan(const Entry& entry, const Confirmation::Plan& plan) const {
+  FoundFailure found{plan.scenario, *plan.first_failure()};
   if (found.run.real)
     std::tie(found.run.real->repeats, found.run.real->failed_repeats) =
         std::pair(static_cast<uint32_t>(plan.runs.size()), plan.failures());
@@ -204,6 +211,7 @@ void Candidates::keep_failure(const Entry& entry, const Confirmation::Plan& plan
   for (const auto& [token, attempt] : entry.attempts)
     if (&entry.confirmation->plan(attempt.plan) == &plan && attempt.seed == found.run.seed)
       if (Result<Record> record = context_.spool.find(token)) found.record = std::move(*record);
+  return found;
 }
 
 }  // namespace wavetank::real

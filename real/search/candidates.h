@@ -1,6 +1,7 @@
 // Candidates: the trials that have failed in a search in wall time, and the runs that confirm and shrink them.
 #pragma once
 
+#include <algorithm>
 #include <list>
 #include <map>
 #include <memory>
@@ -39,6 +40,8 @@ class Candidates {
     /// A failure without shortcuts that no scenario of the confirmation has shown.
     std::optional<FoundFailure> witness = {};
     std::optional<TrialVerdict> known = {};  ///< of a run of it that has failed as the scenario accepts
+    Time confirmed_at = {};
+    Time deadline = Time::never();  ///< of its shrinking
 
     bool is_confirmed() const { return witness || failed_plan() != nullptr; }
     const Confirmation::Plan* failed_plan() const { return confirmation ? confirmation->failed_plan() : nullptr; }
@@ -51,10 +54,13 @@ class Candidates {
   void take_witness(Entry& entry, uint64_t key);
   void note_if_known(Entry& entry, const scenarios::Scenario& scenario, scenarios::RunResult& run) const;
   bool has_other_cause(const Entry& entry) const;
-  void announce(const Trial& trial);
-  void keep_witness(const Entry& entry, FoundFailure witness);
+  Time deadline_of(const Entry& entry) const { return std::min(entry.deadline, context_.settings.deadline); }
+  void announce(Entry& entry);
   void end(Entry& entry);
-  void keep_failure(const Entry& entry, const Confirmation::Plan& plan);
+  /// As far as it is known by now. Nothing unless the entry is confirmed.
+  std::optional<FoundFailure> failure_of(const Entry& entry) const;
+  FoundFailure failure_of_witness(const Entry& entry, FoundFailure witness) const;
+  FoundFailure failure_of_plan(const Entry& entry, const Confirmation::Plan& plan) const;
 
   SearchContext& context_;
   std::list<Entry> entries_;

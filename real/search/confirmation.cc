@@ -167,7 +167,7 @@ std::optional<scenarios::ShrunkFailure> Confirmation::shrunk() const {
   scenarios::ShrunkFailure shrunk{.seed = plan.first_failure()->seed,
                                   .violated = scenarios::violated_by(*plan.first_failure()),
                                   .faults_before = plans_[*first_].trial.faults.size(),
-                                  .complete = smaller_from_ > *smallest_};
+                                  .complete = smaller_from_ > *smallest_ && stage_ != Stage::kShrinking};
   for (const faults::Fault& fault : plan.scenario.faults.faults) shrunk.faults.push_back(scenarios::fault_text(fault));
   for (size_t i = *first_ + 1; i < plans_.size(); ++i)
     for (const scenarios::RunResult& run : plans_[i].runs) {

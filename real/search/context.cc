@@ -3,6 +3,8 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "real/search/control_runs.h"
 
 namespace wavetank::real {
@@ -10,10 +12,29 @@ namespace {
 
 bool tries_outages(const Agenda& agenda) { return agenda.standard_count() > 0 && agenda.trials().front().outage > 0_s; }
 
+std::string with_clock(Duration elapsed, const std::string& text) {
+  return fmt::format("{:3}:{:02}  {}", elapsed / 60_s, elapsed / 1_s % 60, text);
+}
+
 }  // namespace
 
 void SearchContext::report_progress(const std::string& text) const {
-  settings.report_progress(fmt::format("{:3}:{:02}  {}", elapsed() / 60_s, elapsed() / 1_s % 60, text));
+  settings.report_progress(with_clock(elapsed(), text));
+}
+
+void SearchContext::show_status(const std::string& text) const { settings.show_status(with_clock(elapsed(), text)); }
+
+Time SearchContext::announce(const FoundFailure& failure, bool shrinks) {
+  if (!result.summary.found_after) result.summary.found_after = elapsed();
+  const std::string sequel =
+      shrinks && settings.shrink_time > 0_s
+          ? fmt::format(" Shrinking it takes up to {}; Ctrl-C skips that, and keeps the failure.",
+                        format_option(settings.shrink_time))
+          : "";
+  report_progress("Confirmed: a failure." + sequel);
+  if (settings.note_failure) settings.note_failure(failure);
+  if (!sequel.empty()) show_status(sequel.substr(1));
+  return std::min(settings.deadline, scenarios::wall_clock() + settings.shrink_time);
 }
 
 std::string SearchContext::progress_text(size_t standard, size_t further) const {
@@ -45,7 +66,7 @@ void SearchContext::note_if_passed(const TrialOutcome& outcome) const {
 void SearchContext::add_controls(const scenarios::Scenario& scenario, const Trial& trial, RealOutcome& run) const {
   SearchSettings control = settings;
   control.options = options;
-  control.report_progress = [&](const std::string& line) { report_progress(line); };
+  control.report_progress = [&](const std::string& line) { show_status(line); };
   add_control_runs(scenario, control, run);
   if (trial.outage > 0_s) control_long_outage(subject, scenario, control, run);
 }

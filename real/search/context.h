@@ -26,6 +26,10 @@ struct SearchContext {
   bool is_interrupted() const { return options.stop != nullptr && *options.stop != 0; }
   /// A line of progress, with the time.
   void report_progress(const std::string& text) const;
+  /// The same for SearchSettings::show_status.
+  void show_status(const std::string& text) const;
+  /// Passes on a failure that has just been confirmed. Returns when its shrinking must end.
+  Time announce(const FoundFailure& failure, bool shrinks);
   /// "12 of 25 quick faults tried".
   std::string progress_text(size_t standard, size_t further) const;
   /// A clause on a standard set that will be complete at `whole`, which counts like elapsed().

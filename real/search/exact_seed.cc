@@ -16,6 +16,7 @@ namespace {
 constexpr Duration kLongestSeedSearch = 120_s;
 /// A run and its replay each start a broker.
 constexpr Duration kShortestSeedSearch = 30_s;
+constexpr Duration kShortestSeedSearchWithoutBroker = 5_s;
 
 struct SeededRun {
   scenarios::RunResult run;
@@ -111,11 +112,12 @@ void give_exact_seed(FoundFailure& failure, const SearchSettings& settings) {
     return check_exactness(*experiment, options, {}, failure.run, failure.record);
   if (options.deterministic) return;
   const Duration time = std::min(kLongestSeedSearch, settings.deadline - scenarios::wall_clock());
-  if (time < kShortestSeedSearch || !options.isolated || is_stand_in(*experiment, options) || !check_virtual_time())
-    return;
-  settings.report_progress(
+  const bool has_broker = !experiment->setup().roster.nodes_of("broker").empty();
+  const Duration shortest = has_broker ? kShortestSeedSearch : kShortestSeedSearchWithoutBroker;
+  if (time < shortest || !options.isolated || is_stand_in(*experiment, options) || !check_virtual_time()) return;
+  settings.show_status(
       fmt::format("Looking for a seed that repeats the failure in virtual time, for up to {} s.", time / 1_s));
-  settings.report_progress(try_seeds(failure, *experiment, settings, scenarios::wall_clock() + time));
+  settings.show_status(try_seeds(failure, *experiment, settings, scenarios::wall_clock() + time));
   adopt_minimal_run(*experiment, options, failure.run, failure.record);
 }
 

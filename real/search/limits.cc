@@ -8,15 +8,16 @@
 #include <set>
 
 #include "real/spec/application.h"
+#include "scenarios/general_limits.h"
 
 namespace wavetank::real {
 
 namespace {
 
 void add_disk_limits(const Profile& profile, std::vector<std::string>& limits) {
-  limits.emplace_back(
-      "Power failures and disk errors can miss a missing msync, a missing sync of a folder, and an fsync that is "
-      "retried after an error.");
+  limits.push_back(
+      fmt::format("{} a missing msync, a missing sync of a folder, and an fsync that is retried after an error.",
+                  scenarios::kDiskFaultLimit));
   for (const Profile::Role& role : profile.roles)
     if (!role.outside.empty())
       limits.push_back(
@@ -42,17 +43,19 @@ std::vector<std::string> limits_of(const SearchSubject& subject, const RealOptio
   const Profile& profile = subject.profile;
   std::vector<std::string> limits = subject.limits;
   if (options.deterministic) {
-    limits.emplace_back("Virtual time hides data races, and timeouts that slow computing would cause.");
+    limits.emplace_back("Virtual time cannot show data races, or timeouts that slow code causes; --wall-time can.");
     add_disk_limits(profile, limits);
   }
   if (subject.keeps_rate && !subject.costly)
     limits.emplace_back("The input kept its rate, so it may have ended before a fault had its effect.");
   else if (!subject.divisible && !subject.costly && options.deterministic)
-    limits.emplace_back(
-        "Each fault needed the whole input. If each result has the id of its input, a fault needs only a few records.");
+    limits.push_back(
+        fmt::format("{} the whole input. If each result has the id of its input, a fault needs only a few records.",
+                    scenarios::kSlowSearchLimit));
   else if (!subject.divisible && !subject.costly)
-    limits.emplace_back(
-        "Each fault needed a run of its own. If each result has the id of its input, one run takes many faults.");
+    limits.push_back(
+        fmt::format("{} a run of its own. If each result has the id of its input, one run takes many faults.",
+                    scenarios::kSlowSearchLimit));
   for (const Profile& each : profile.programs) {
     const ApplicationSpec& spec = *application_of(subject.scenario);
     if (each.parsed(kDeliver) != nullptr && each.parsed(kWrite) == nullptr &&
@@ -65,18 +68,20 @@ std::vector<std::string> limits_of(const SearchSubject& subject, const RealOptio
   add_links_without_ids(profile, limits);
   if (const ApplicationSpec* const spec = application_of(subject.scenario);
       spec != nullptr && !std::ranges::all_of(spec->inputs, &InputSpec::is_topic))
-    limits.emplace_back("The search sent no failed request again. An input's `duplicate` tests a caller's retry.");
+    limits.push_back(
+        fmt::format("{}. To test a caller that retries, set `duplicate` on the input.", scenarios::kNoRetriedInput));
   if (profile.brokers == 0) {
-    limits.emplace_back("Not tried: wrong clocks, the order of results and limits on time.");
+    limits.push_back(
+        fmt::format("{} wrong clocks or checks limits on time. Without Kafka, none checks the order of results.",
+                    scenarios::kNeverTried));
     return limits;
   }
   if (options.strict.ordered.empty())
     limits.emplace_back(
-        "The order of results was not checked. That needs a topic whose results have a key, name their input, and keep "
-        "its order without faults.");
+        "Order was not checked. That needs results with a key and their input's id, in the input's order.");
   limits.push_back(
-      fmt::format("Not tried: error codes that are rare or last beyond {}, wrong clocks and limits on time.",
-                  format_option(longest_error)));
+      fmt::format("{} rare error codes or wrong clocks, or checks limits on time. No error lasted beyond {}.",
+                  scenarios::kNeverTried, format_option(longest_error)));
   return limits;
 }
 

@@ -71,8 +71,8 @@ Trial moved_by(Trial trial, size_t fault, Duration time) {
 
 class Narrowing {
  public:
-  Narrowing(SearchContext& context, FoundFailure& failure)
-      : context_(context), failure_(failure), trial_(failure.trial) {}
+  Narrowing(SearchContext& context, FoundFailure& failure, Time deadline)
+      : context_(context), failure_(failure), deadline_(deadline), trial_(failure.trial) {}
 
   void run() {
     shrink();
@@ -94,6 +94,8 @@ class Narrowing {
     std::optional<bool> fails = {};
   };
 
+  bool has_time() const { return scenarios::wall_clock() < deadline_ && !context_.is_interrupted(); }
+
   std::vector<Variant> try_all(const std::vector<Trial>& trials) {
     std::vector<Variant> variants;
     std::vector<BatchEntry> entries;
@@ -110,9 +112,7 @@ class Narrowing {
         variant.fails = true;
       variant.run = std::move(run);
     };
-    RunBatch(context_, std::move(entries), /*sends_rest=*/false).run(take, [&] {
-      return scenarios::wall_clock() < context_.settings.deadline;
-    });
+    RunBatch(context_, std::move(entries), /*sends_rest=*/false).run(take, [&] { return has_time(); });
     return variants;
   }
 
@@ -136,9 +136,11 @@ class Narrowing {
   void shrink() {
     const Time began = scenarios::wall_clock();
     bool is_smallest = false;
+    bool is_cut_short = false;
     for (size_t round = 0; round < kMostShrinkingRounds && !is_smallest; ++round) {
       const std::vector<Trial> smaller = smaller_trials(trial_);
       std::vector<Variant> variants = try_all(smaller);
+      is_cut_short = !smaller.empty() && !has_time();
       needed_.clear();
       is_smallest = true;
       for (size_t i = 0; i < smaller.size() && is_smallest; ++i) {
@@ -153,7 +155,7 @@ class Narrowing {
     if (std::optional<scenarios::ShrunkFailure>& shrunk = failure_.run.shrunk) {
       shrunk->runs = timelines_;
       shrunk->wall_time = scenarios::wall_clock() - began;
-      shrunk->complete = is_smallest;
+      shrunk->complete = is_smallest && !is_cut_short;
     }
   }
 
@@ -237,6 +239,7 @@ class Narrowing {
 
   SearchContext& context_;
   FoundFailure& failure_;
+  Time deadline_;
   Trial trial_;                      // the smallest that fails
   std::vector<std::string> needed_;  // the faults without which it passes
   uint64_t timelines_ = 0;
@@ -244,9 +247,10 @@ class Narrowing {
 
 }  // namespace
 
-void narrow_failure(SearchContext& context, FoundFailure& failure) {
-  context.report_progress("Branching around the failure: without each fault, and with the last one earlier and later.");
-  Narrowing(context, failure).run();
+void narrow_failure(SearchContext& context, FoundFailure& failure, Time deadline) {
+  const Time began = scenarios::wall_clock();
+  Narrowing(context, failure, deadline).run();
+  failure.shrunk_for = scenarios::wall_clock() - began;
 }
 
 std::string window_text(const std::string& fault, const std::vector<TriedMoment>& moments, size_t original_index) {

@@ -9,8 +9,9 @@
 
 namespace wavetank::real {
 
-/// Replaces the failure by that of a smaller plan, if there is one, and sets its `narrowness`.
-void narrow_failure(SearchContext& context, FoundFailure& failure);
+/// Replaces the failure by that of a smaller plan, if there is one, and sets its `narrowness`. Only the fresh run
+/// of a smaller plan goes on after `deadline`.
+void narrow_failure(SearchContext& context, FoundFailure& failure, Time deadline);
 
 /// A moment to which a fault was moved: just before a message passes.
 struct TriedMoment {

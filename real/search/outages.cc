@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "real/search/adapter.h"
+#include "scenarios/general_limits.h"
 
 namespace wavetank::real {
 namespace {
@@ -92,8 +93,7 @@ std::vector<std::string> untried_outages(const SearchSubject& subject, Duration 
   std::vector<std::string> faults;
   for (const Trial& trial : outage_trials(subject, longest)) faults.push_back(trial.description);
   if (!deterministic && !faults.empty())
-    sentences.push_back(
-        fmt::format("Not tried, because long outages need --deterministic: {}.", fmt::join(faults, "; ")));
+    sentences.push_back(fmt::format("{}: {}.", scenarios::kOutagesInWallTime, fmt::join(faults, "; ")));
   for (const ClientTimeout& timeout : subject.timeouts)
     if (!OutageSet(subject, longest).can_outlast(timeout) && timeout.value >= kShortestLongTimeout)
       sentences.push_back(fmt::format(

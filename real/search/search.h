@@ -23,6 +23,8 @@
 
 namespace wavetank::real {
 
+struct FoundFailure;
+
 struct SearchSettings {
   /// The scenario outlives the experiment.
   std::function<std::unique_ptr<Experiment>(const scenarios::Scenario&)> experiment_of;
@@ -44,6 +46,11 @@ struct SearchSettings {
   bool quick = false;           ///< only the first faults, which touch every row and kind
   /// Gets the description of each standard fault as soon as it has passed; may be null.
   std::function<void(const std::string&)> note_pass = {};
+  /// Gets what the search is doing now, which the next line or the result outdates.
+  std::function<void(const std::string&)> show_status = [](const std::string& /*line*/) {};
+  /// Gets each failure as soon as it is confirmed, before any shrinking; may be null.
+  std::function<void(const FoundFailure&)> note_failure = {};
+  Duration shrink_time = 60_s;  ///< for shrinking, repeating and narrowing each failure
 };
 
 struct FoundFailure {
@@ -52,6 +59,7 @@ struct FoundFailure {
   std::optional<Record> record = {};
   Trial trial = {};             ///< as the search had it, before any shrinking
   std::string narrowness = {};  ///< sentences on the faults and moments that it needs
+  Duration shrunk_for = {};     ///< the part of SearchSettings::shrink_time that is used up
 };
 
 struct SearchResult {

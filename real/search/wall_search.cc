@@ -106,9 +106,9 @@ class Search {
       context_.report_progress("The budget has ended. Waiting for the runs that repeat a candidate.");
     if (context_.elapsed() < next_progress_ || timed_trials_ == 0 || is_over()) return;
     next_progress_ = context_.elapsed() + kProgressPeriod;
-    context_.report_progress(fmt::format("{}; {} at once{}",
-                                         context_.progress_text(agenda_.standard_tried(), agenda_.further_tried()),
-                                         quantity(runs_.size(), "run"), estimate()));
+    context_.show_status(fmt::format("{}; {} at once{}",
+                                     context_.progress_text(agenda_.standard_tried(), agenda_.further_tried()),
+                                     quantity(runs_.size(), "run"), estimate()));
   }
 
   void measure_load() {
@@ -186,7 +186,7 @@ class Search {
     context_.add_controls(scenario, trial, run);
     if (const auto missed = judge_single_run(scenario, trial, run, outcome);
         missed && missed->by_luck && tries + 1 < kTriesOfMoment) {
-      context_.report_progress(fmt::format("Again with another seed: {} ({}).", trial.description, missed->reason));
+      context_.show_status(fmt::format("Again with another seed: {} ({}).", trial.description, missed->reason));
       return single_run(token, index, tries + 1);
     }
     // A busy machine can cause a stall or an exit.
@@ -217,7 +217,7 @@ class Search {
     // A candidate counts as untried until its confirmation has ended.
     if (state == State::kFailed) outcome.state = State::kNotTried;
     if (state == State::kKnown)
-      context_.report_progress(
+      context_.show_status(
           fmt::format("Known failure: {} ({}).", agenda_.trials()[index].description, outcome.known.at(0).name));
     context_.note_if_passed(outcome);
     agenda_.note(std::move(outcome));

@@ -5,6 +5,7 @@
 
 #include "reports/cause_text.h"
 #include "reports/coverage_table.h"
+#include "reports/page/moment_section.h"
 #include "reports/page/sections.h"
 #include "reports/search_text.h"
 #include "reports/words.h"
@@ -114,21 +115,23 @@ void write_real_search(Html& html, const scenarios::RealSearch& search) {
   write_search_rows(html, all, search);
 }
 
-void write_cause_story(Html& html, const scenarios::FailureCause& cause) {
+/// With `run`, the log lines of that moment follow the diagram.
+void write_cause_story(Html& html, const scenarios::FailureCause& cause, const scenarios::RunResult* run = nullptr) {
   html.element("p", {{"class", "explanation"}}, cause.story);
   if (!cause.steps.empty())
     html.in("div", scrolling("Sequence diagram"), [&] { SequenceDiagram(cause.steps).write(html, cause.story); });
+  if (run != nullptr) write_moment(html, *run, cause);
   if (cause.first_error.empty()) return;
   const Element p(html, "p");
   html.element("strong", "First error: ");
   html.element("code", cause.first_error);
 }
 
-void write_cause_summary(Html& html, const CauseSummary& summary) {
+void write_cause_summary(Html& html, const CauseSummary& summary, const scenarios::RunResult& run) {
   const scenarios::FailureCause& first = *summary.groups.front();
-  html.element("p", {{"class", "sentence"}}, first.title + ".");
+  html.element("p", {{"class", "sentence cause"}}, first.title + ".");
   if (!summary.extent.empty()) html.prose("p", {{"class", "setting"}}, summary.extent);
-  write_cause_story(html, first);
+  write_cause_story(html, first, &run);
   if (!first.cure.empty()) {
     const Element p(html, "p");
     html.element("strong", "Usual cure: ");
@@ -144,10 +147,11 @@ void write_cause_summary(Html& html, const CauseSummary& summary) {
 
 void write_cause(Html& html, const scenarios::SuiteResult& suite, const scenarios::RunResult& run) {
   if (!run.real || !run.real->cause) return;
-  for (const CauseSummary& summary : cause_summaries(*run.real)) write_cause_summary(html, summary);
+  for (const CauseSummary& summary : cause_summaries(*run.real)) write_cause_summary(html, summary, run);
   const scenarios::ScenarioResult* const scenario = scenario_of(suite, run);
-  const std::string plan =
-      run.real->repeats > 0 && scenario != nullptr ? fmt::format("The fault: {} ", scenario->summary) : "";
+  const std::string plan = !suite.real_searches.empty() && !run.ledger.empty() && scenario != nullptr
+                               ? fmt::format("The fault: {} ", scenario->summary)
+                               : "";
   html.element("p", {{"class", "setting"}},
                fmt::format("{}The result: {}. {}", plan, headline(run), repeats_sentence(*run.real)));
   write_copyable(html, reproduce_command(run, suite.settings));

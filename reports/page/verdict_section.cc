@@ -156,6 +156,7 @@ void write_real_findings(Html& html, const SuiteResult& suite) {
     html.element("p", {{"class", "setting"}}, kHowToAccept);
     write_copyable_lines(html, explained->real->acceptance);
   }
+  if (is_interrupted_after_failure(suite)) html.element("p", {{"class", "setting"}}, kInterruptedAfterFailure);
   if (suite.real_searches.empty())
     for (const std::string& known : known_failure_sentences(suite)) html.prose("p", {{"class", "explanation"}}, known);
 }

@@ -53,7 +53,7 @@ class HiddenIds(RealProcesses):
     def test_the_correct_programs_pass_and_the_report_names_their_links(self):
         (search,) = self.results(0, shop(["zlib"], ["zlib"]), "--quick")["real_searches"]
         self.assertIn("No input id was seen from api to queue, or from ship to queue", " ".join(search["limits"]))
-        self.assertRegex(self.text, r"PASSED \(quick: .*\) in virtual time, with \d+ cells of the table untried")
+        self.assertRegex(self.text, r"PASSED \(quick: .*\) in virtual time, with \d+ kinds of fault untried")
 
 
 class UnseenSteps(RealProcesses):

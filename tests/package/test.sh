@@ -22,7 +22,7 @@ as_user "$wavetank" test --input orders=/try/orders.jsonl --records 1200 --uniqu
 cat /tmp/test.txt
 ((status == 6))
 grep -F 'payments: 1200 results, exactly once' /tmp/test.txt
-grep -E 'injected [1-9][0-9]* fault' /tmp/test.txt
+grep -E 'tried [1-9][0-9]* fault' /tmp/test.txt
 test -s /user/report.html
 
 # In virtual time, two runs of one seed have the same digest.

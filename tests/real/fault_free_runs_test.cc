@@ -30,6 +30,8 @@ class FaultFreeRunsTest : public StandInProgram {
                                   "inputs: {{orders: {{file: orders.jsonl, unique: id, partitions: 2, {}}}}}\n{}",
                                   options, input, further));
   }
+  /// Only --verbose prints a line for each fault-free run.
+  int run(const std::string& arguments) { return StandInProgram::run(arguments + " --verbose"); }
   /// A search without a budget tries no fault, and is inconclusive.
   int begin_search(const std::string& arguments = "") { return run("test shop.yaml --budget 0s " + arguments); }
   int64_t fault_free_runs() const {
@@ -54,7 +56,7 @@ TEST_F(FaultFreeRunsTest, a_slow_application_gets_less_input_and_its_kept_refere
   EXPECT_EQ(begin_search("--reference kept"), 6);
   EXPECT_TRUE(has_printed("The application is slow"));
   EXPECT_EQ(fault_free_runs(), 6);
-  const std::string records = between(printed_, "  copies: ", " results").value_or("0");
+  const std::string records = between(printed_, " copies: ", " results").value_or("0");
   EXPECT_NEAR(std::stoi(records), 55, 10);  // those of 30 s
   EXPECT_EQ(begin_search("--reference kept"), 6);
   EXPECT_TRUE(has_printed("copies: " + records + " results"));

@@ -119,7 +119,8 @@ class KafkaTest(unittest.TestCase):
         if check.returncode != 0:
             self.skipTest(check.stderr)
         self.wavetank(1, ["real.worker.command=[python3, app.py, --commit-first]", "real.verify.by=id", "faults=[]",
-                          "workload.duration=3s", "real.time=virtual"], "--quick", command="explore")
+                          "workload.duration=3s", "real.time=virtual"], "--quick", "--shrink=5min",
+                      command="explore")
         results = json.loads((self.folder / "run.json").read_text())
         search, run = results["real_searches"][0], results["runs"][-1]
         self.assertGreater(search["timelines"], search["runs"], search["limits"])

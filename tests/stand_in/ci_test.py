@@ -134,7 +134,7 @@ class RecipeTest(Checkout):
         self.step([1], "quick", "-j", "2")
         # Two jobs can confirm two failures at the same time.
         errors = self.annotations("error")
-        self.assertEqual(len(errors), self.text.count("  Reproducer: "))
+        self.assertEqual(len(errors), self.text.count("Confirmed: "))
         for error in errors:
             self.assertRegex(error, rf"^::error file={SCENARIO_FILE},line=1,.*%0AWhy: ")
         self.assertGreater(min(len(errors), self.failed_cases()), 0)

@@ -65,11 +65,12 @@ class WholeSearchTest(unittest.TestCase):
         # The stand-in's brokers do not talk to each other, so one without a client has no link to cut.
         self.assertLessEqual({(fault["description"], fault["state"]) for fault in search["faults"]
                               if fault["state"] != "passed"}, {("broker-1 is cut off for 11s", "no_effect")})
+        self.assertIn("Contract of copies: at least once", self.text)
+        self.wavetank(0, "report", "run.json", "--verbose")
         self.assertRegex(self.text, r"all brokers +✓ +✓ +✓ +✓ +b +b\n")
         self.assertRegex(str(search["limits"]), "need --deterministic: a worker is paused at a write for 2min")
         self.assertIn("{guarantee: at_least_once, identity: [id], updates: false}",
                       (self.folder / "wavetank-test.yaml").read_text())
-        self.assertIn("Contract of copies: at least once", self.text)
 
     def test_a_quick_search_says_so_and_finds_an_early_commit(self):
         words = "test", "copier.yaml", "--quick", "-j", "2", "--set", "inputs.orders.rate=2/s"
@@ -81,13 +82,15 @@ class WholeSearchTest(unittest.TestCase):
 
     def test_each_shard_names_its_share_and_their_report_has_one_table(self):
         for shard in 1, 2:
-            self.wavetank(0, "test", "copier.yaml", "--quick", "-j", "2", "--shard", f"{shard}/2")
+            self.wavetank(0, "test", "copier.yaml", "--quick", "-j", "2", "--shard", f"{shard}/2", "--verbose")
             self.assertIn(f"PASSED (quick, shard {shard}/2: ", self.text)
             self.assertIn("in another shard", self.text)
             (self.folder / "run.json").rename(self.folder / f"{shard}.json")
         self.wavetank(0, "report", "1.json", "2.json", "--fail-on-verdict")
-        self.assertEqual(self.text.count("changes of ownership"), 1)
         self.assertNotIn("shard", self.text)
+        self.wavetank(0, "report", "1.json", "2.json", "--verbose")
+        self.assertEqual(self.text.count("changes of ownership"), 1)
+        self.assertNotIn("in another shard", self.text)
 
     def test_a_reproducer_runs_from_a_folder_beside_that_of_its_scenario(self):
         beside = Path(self.enterContext(tempfile.TemporaryDirectory()))

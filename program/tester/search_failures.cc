@@ -1,0 +1,118 @@
+// A later run of the same plan has other times and offsets. The account is printed again only if it says something
+// else.
+#include "program/tester/search_failures.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <filesystem>
+
+#include "cli/interruption.h"
+#include "cli/output.h"
+#include "real/search/confirmation.h"
+#include "real/search/exact_seed.h"
+#include "real/search/trial_verdict.h"
+#include "reports/search_failure.h"
+#include "scenarios/suite/pool.h"
+#include "scenarios/suite/verdict.h"
+#include "scenarios/text/reader.h"
+
+namespace wavetank::cli {
+namespace {
+
+std::string story_of(const scenarios::RunResult& run) {
+  return run.real && run.real->cause ? run.real->cause->story : "";
+}
+
+void add_to_story(scenarios::RunResult& run, const std::string& sentences) {
+  std::optional<scenarios::RealRun>& real = run.real;
+  if (!real || !real->cause || sentences.empty()) return;
+  real->cause->story += " " + sentences;
+  if (!real->causes.empty()) real->causes.front() = *real->cause;
+}
+
+void name_failure(real::FoundFailure& failure, size_t number) {
+  if (number > 1) failure.run.scenario = failure.scenario.name += fmt::format("-{}", number);
+  failure.scenario.text =
+      scenarios::write_scenario(failure.scenario, std::filesystem::absolute(failure.scenario.path).parent_path());
+}
+
+/// Adds what only the trial knows: how to accept the failure, and the limit that an outage has outlasted.
+void explain_by_trial(real::FoundFailure& failure) {
+  real::accept_known_failures(failure.scenario, real::faults_of_trial(failure.trial), failure.run);
+  const std::optional<scenarios::RealRun>& real = failure.run.real;
+  if (failure.trial.limit.empty()) return;
+  const bool job_failed = real && real->cause && real->cause->pattern == "job-failed";
+  add_to_story(failure.run,
+               job_failed ? "The setting that limits the outage is restart-strategy." : failure.trial.limit);
+}
+
+/// A requested row, such as a deploy, rarely fails by a race. A seed in virtual time would then only cost time.
+bool fails_every_time(const real::FoundFailure& failure) {
+  const std::optional<scenarios::RealRun>& real = failure.run.real;
+  return failure.trial.requested && real && !real->deterministic && real->repeats > 1 &&
+         real->failed_repeats == real->repeats;
+}
+
+/// A replay that is interrupted says nothing about the failure.
+void make_exact(real::FoundFailure& failure, const real::SearchSettings& settings) {
+  if (fails_every_time(failure)) return;
+  real::FoundFailure exact = failure;
+  real::give_exact_seed(exact, settings);
+  if (!was_interrupted()) failure = std::move(exact);
+}
+
+bool has_same_account(const scenarios::RunResult& run, const scenarios::RunResult& announced) {
+  const bool has_fewer_faults = run.shrunk && run.shrunk->faults.size() < run.shrunk->faults_before;
+  return !has_fewer_faults && run.outcome == announced.outcome && real::fails_alike(run, announced);
+}
+
+}  // namespace
+
+SearchFailures::SearchFailures(const Request& request, std::string origin, RealRuns& runs)
+    : request_(request), origin_(std::move(origin)), runs_(runs) {}
+
+/// No two shards have a number in common.
+size_t SearchFailures::next_number() { return request_.shard.index + failures_++ * request_.shard.count; }
+
+void SearchFailures::announce(real::FoundFailure failure) {
+  const size_t number = next_number();
+  name_failure(failure, number);
+  explain_by_trial(failure);
+  runs_.write_failure(failure.scenario, failure.run, origin_, failure.record ? &*failure.record : nullptr);
+  clear_status();
+  say("\n" + reports::failure_account(failure.run, failure.scenario.summary, terminal_options_of(request_)),
+      columns(request_));
+  announced_.push_back({failure.trial.description, number, std::move(failure.run)});
+}
+
+void SearchFailures::conclude(real::FoundFailure failure, real::SearchSettings settings,
+                              scenarios::SuiteResult& suite) {
+  std::optional<Announced> announced;
+  if (const auto found = std::ranges::find(announced_, failure.trial.description, &Announced::trial);
+      found != announced_.end()) {
+    announced = std::move(*found);
+    announced_.erase(found);
+  }
+  name_failure(failure, announced ? announced->number : next_number());
+  settings.deadline = std::min(settings.deadline, scenarios::wall_clock() + settings.shrink_time - failure.shrunk_for);
+  make_exact(failure, settings);
+  explain_by_trial(failure);
+  const size_t account_length = story_of(failure.run).size();
+  // A run in another environment may have replaced the failure's own, so these sentences name no times.
+  add_to_story(failure.run, failure.narrowness);
+  if (announced) failure.run.reproducer = announced->run.reproducer;
+  runs_.keep_failure(failure.scenario, failure.run, origin_, failure.record ? &*failure.record : nullptr);
+  if (announced) {
+    const std::string story = story_of(failure.run);
+    runs_.note_printed({.scenario = failure.run.scenario,
+                        .command = announced->run.command,
+                        .is_outdated = !has_same_account(failure.run, announced->run),
+                        .additions = story.substr(std::min(account_length + 1, story.size()))});
+  }
+  suite.scenarios.push_back(scenarios::judge(asked_of_real(failure.scenario), {&failure.run}, true));
+  suite.runs.push_back(std::move(failure.run));
+  ++suite.planned;
+}
+
+}  // namespace wavetank::cli

@@ -1,0 +1,99 @@
+// The fault and the decisive step stand between the log lines, so that the reader sees what came before and after.
+#include "reports/page/moment_section.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace wavetank::reports {
+namespace {
+
+constexpr Duration kReachOfMoment = 2_s;
+constexpr size_t kLinesOfNode = 6;
+constexpr size_t kNodesOfMoment = 3;
+
+struct MomentLine {
+  Duration at;
+  std::string node;
+  std::string text;
+  bool is_logged = true;  ///< false: Wavetank describes an event
+};
+
+/// The decisive steps, and the start of the last fault before the cause's steps end.
+std::vector<MomentLine> events_of_moment(const scenarios::RunResult& run, const scenarios::FailureCause& cause) {
+  const faults::LedgerEntry* last = nullptr;
+  for (const faults::LedgerEntry& fault : run.ledger) {
+    const bool is_in_time = cause.steps.empty() || fault.start <= cause.steps.back().at;
+    if (fault.touched > 0 && is_in_time && (last == nullptr || fault.start > last->start)) last = &fault;
+  }
+  std::vector<MomentLine> events;
+  if (last != nullptr)
+    events.push_back({last->start - Time{}, "fault", fmt::format("{}: {}", last->kind, last->what), false});
+  for (const scenarios::DiagramStep& step : cause.steps)
+    if (step.decisive) events.push_back({step.at - Time{}, step.from, step.text, false});
+  return events;
+}
+
+/// Those that are nearest to one of the `times`, in their own order.
+std::vector<MomentLine> nearest_log_lines(const scenarios::ProcessLog& log, const std::vector<Duration>& times) {
+  std::vector<std::pair<Duration, size_t>> near;
+  for (size_t i = 0; i < log.lines.size(); ++i) {
+    Duration distance = kReachOfMoment;
+    for (const Duration time : times)
+      distance = std::min(distance, std::max(log.lines[i].at - time, time - log.lines[i].at));
+    if (distance < kReachOfMoment && !log.lines[i].text.empty()) near.emplace_back(distance, i);
+  }
+  std::ranges::sort(near);
+  near.resize(std::min(near.size(), kLinesOfNode));
+  std::ranges::sort(near, {}, &std::pair<Duration, size_t>::second);
+  std::vector<MomentLine> lines;
+  lines.reserve(near.size());
+  for (const auto& [distance, i] : near) lines.push_back({log.lines[i].at, log.node, log.lines[i].text});
+  return lines;
+}
+
+/// The node of the cause comes first, and then those of its diagram. Kafka's own logs are long, and explain little.
+std::vector<const scenarios::ProcessLog*> logs_by_relevance(const scenarios::RealRun& real,
+                                                            const scenarios::FailureCause& cause) {
+  std::vector<const scenarios::ProcessLog*> logs;
+  for (const scenarios::ProcessLog& log : real.logs)
+    if (!log.node.starts_with("broker-") && !log.node.starts_with("controller-")) logs.push_back(&log);
+  std::ranges::stable_sort(logs, {}, [&](const scenarios::ProcessLog* log) {
+    const auto takes_part = [&](const auto& step) { return step.from == log->node || step.to == log->node; };
+    return std::pair(log->node != cause.node, std::ranges::none_of(cause.steps, takes_part));
+  });
+  return logs;
+}
+
+}  // namespace
+
+void write_moment(Html& html, const scenarios::RunResult& run, const scenarios::FailureCause& cause) {
+  std::vector<MomentLine> lines = events_of_moment(run, cause);
+  if (!run.real || lines.empty()) return;
+  std::vector<Duration> times;
+  times.reserve(lines.size() + cause.steps.size());
+  for (const MomentLine& event : lines) times.push_back(event.at);
+  for (const scenarios::DiagramStep& step : cause.steps) times.push_back(step.at - Time{});
+  size_t nodes = 0;
+  for (const scenarios::ProcessLog* log : logs_by_relevance(*run.real, cause)) {
+    const std::vector<MomentLine> own = nearest_log_lines(*log, times);
+    lines.insert(lines.end(), own.begin(), own.end());
+    if (!own.empty() && ++nodes == kNodesOfMoment) break;
+  }
+  if (nodes == 0) {
+    html.element("p", {{"class", "setting"}},
+                 fmt::format("The record has no log line within {} s of this moment.", kReachOfMoment / 1_s));
+    return;
+  }
+  std::ranges::stable_sort(lines, {}, &MomentLine::at);
+  size_t width = 0;
+  for (const MomentLine& line : lines) width = std::max(width, line.node.size());
+  html.element("p", {{"class", "setting"}}, "The log lines nearest to this moment:");
+  const Element pre(html, "pre", {{"class", "log-excerpt"}, {"tabindex", "0"}});
+  for (const MomentLine& line : lines)
+    html.element(line.is_logged ? "span" : "strong",
+                 fmt::format("{} {:8.3f} s  {:<{}}  {}\n", line.is_logged ? ' ' : '>',
+                             static_cast<double>(line.at.ns) / 1e9, line.node, width, line.text));
+}
+
+}  // namespace wavetank::reports

@@ -1,0 +1,12 @@
+// The log lines of the moment at which a real run went wrong.
+#pragma once
+
+#include "reports/page/html.h"
+#include "scenarios/result.h"
+
+namespace wavetank::reports {
+
+/// Writes nothing if `cause` has no decisive step and `run` has no fault.
+void write_moment(Html& html, const scenarios::RunResult& run, const scenarios::FailureCause& cause);
+
+}  // namespace wavetank::reports

@@ -1,0 +1,18 @@
+// The short report on a search: what it has shown, and whatever qualifies its verdict.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "reports/terminal.h"
+#include "scenarios/result.h"
+
+namespace wavetank::reports {
+
+/// For a search without a confirmed failure: its faults by their outcomes, and the remarks on those that passed.
+std::string search_outcome_lines(const scenarios::RealSearch& search, const TerminalOptions& options);
+
+/// Sentences on what such a search has not tried or not judged. They are not escaped.
+std::vector<std::string> search_reservations(const scenarios::SuiteResult& suite, const scenarios::RealSearch& search);
+
+}  // namespace wavetank::reports

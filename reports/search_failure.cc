@@ -1,0 +1,98 @@
+// By default a violated check has one example, because the cause below it says more than further ones.
+#include "reports/search_failure.h"
+
+#include <fmt/format.h>
+
+#include <set>
+
+#include "env/escape.h"
+#include "reports/cause_text.h"
+#include "reports/contract_text.h"
+#include "reports/ink.h"
+#include "reports/search_text.h"
+#include "reports/shrunk_text.h"
+#include "reports/terminal_sections.h"
+#include "reports/words.h"
+#include "reports/wrapped.h"
+
+namespace wavetank::reports {
+namespace {
+
+constexpr size_t kAccountDepth = 2;
+
+std::string account_prose(const std::string& text, const TerminalOptions& options, size_t depth = kAccountDepth) {
+  return text.empty() ? "" : wrapped(indented_lines(text, depth), options.width());
+}
+
+std::string brief_violations(const scenarios::RunResult& run, const TerminalOptions& options) {
+  const Ink ink(options.color);
+  std::string text;
+  std::set<std::string> advised;
+  for (const faults::Finding& finding : run.findings) {
+    if (finding.verdict != faults::Verdict::kViolated) continue;
+    text += wrapped(fmt::format("  {} {}: {}\n", ink.bad("✗"), ink.strong(escape::terminal(finding.invariant)),
+                                escape::terminal(finding.summary)),
+                    options.width());
+    if (!finding.witnesses.empty()) text += account_prose("- " + finding.witnesses.front(), options, kAccountDepth + 2);
+    if (!finding.advice.empty() && advised.insert(finding.advice).second)
+      text += account_prose("Remedy: " + finding.advice, options, kAccountDepth + 2);
+  }
+  return text;
+}
+
+/// The first line of a stall's trouble repeats its finding. The rest is the end of a log, which a quoted error
+/// replaces.
+std::string brief_trouble(const scenarios::RunResult& run) {
+  if (run.outcome != scenarios::Outcome::kNotConverged) return indented_lines(run.trouble, kAccountDepth);
+  const size_t end = run.trouble.find('\n');
+  const bool quotes_error = run.real && run.real->cause && !run.real->cause->first_error.empty();
+  return end == std::string::npos || quotes_error ? "" : indented_lines(run.trouble.substr(end + 1), kAccountDepth);
+}
+
+std::string reproduce_line(const scenarios::RunResult& run) {
+  return fmt::format("  Reproduce: {}\n", reproduce_command(run, {}));
+}
+
+std::string acceptance_lines(const scenarios::RealRun& real) {
+  std::string text = real.acceptance.empty() ? "" : indented_lines(kHowToAccept, kAccountDepth);
+  for (const std::string& line : real.acceptance) text += indented_lines(line, kAccountDepth + 2);
+  return text;
+}
+
+}  // namespace
+
+std::string failure_account(const scenarios::RunResult& run, const std::string& fault, const TerminalOptions& options) {
+  std::string text = wrapped(Ink(options.color).bad("Fault:") + " " + escape::terminal(fault) + "\n", options.width());
+  if (options.verbose)
+    text += indented_lines(run.trouble, kAccountDepth) + violations_text(run, options, kAccountDepth) +
+            story_section(run, options, kAccountDepth);
+  else
+    text += brief_violations(run, options) + brief_trouble(run);
+  if (options.verbose || options.all_timeline) text += timeline_section(run, options, kAccountDepth);
+  if (run.real) text += causes_text(*run.real, options, kAccountDepth);
+  return text + reproduce_line(run);
+}
+
+std::string failure_conclusion(const scenarios::RunResult& run, const std::string& fault, const PrintedFailure* printed,
+                               const TerminalOptions& options) {
+  std::string text;
+  std::vector<std::string> sentences;
+  if (printed == nullptr) {
+    text = "\n" + failure_account(run, fault, options);
+  } else if (printed->is_outdated) {
+    text = "\nShrinking has changed the failure.\n" + failure_account(run, fault, options);
+  } else {
+    if (printed->command != run.command) text = "  The reproducer has moved.\n" + reproduce_line(run);
+    sentences.push_back(printed->additions);
+  }
+  if (run.real) sentences.push_back(repeats_sentence(*run.real));
+  std::erase(sentences, "");
+  text += account_prose(joined(sentences, " "), options);
+  if (options.verbose)
+    text += shrunk_lines(run, kAccountDepth, Ink(options.color));
+  else if (run.shrunk)
+    text += account_prose(shrunk_summary(*run.shrunk) + ".", options);
+  return text + (run.real ? acceptance_lines(*run.real) : "");
+}
+
+}  // namespace wavetank::reports

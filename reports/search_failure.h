@@ -1,0 +1,26 @@
+// A failure of a search on a terminal. Its account is printed when it is confirmed, and the rest after its shrinking.
+#pragma once
+
+#include <string>
+
+#include "reports/terminal.h"
+#include "scenarios/result.h"
+
+namespace wavetank::reports {
+
+/// A failure whose account is on the terminal already.
+struct PrintedFailure {
+  std::string scenario;
+  std::string command;       ///< that the account gave for its reproducer
+  bool is_outdated = false;  ///< shrinking has changed the faults or the cause
+  std::string additions;     ///< the sentences that its story has gained since
+};
+
+/// The fault, the violated checks, the cause, and the command that repeats it. `fault` is a sentence.
+std::string failure_account(const scenarios::RunResult& run, const std::string& fault, const TerminalOptions& options);
+
+/// What is left to say at the end of the test. That includes the account if `printed` is null or outdated.
+std::string failure_conclusion(const scenarios::RunResult& run, const std::string& fault, const PrintedFailure* printed,
+                               const TerminalOptions& options);
+
+}  // namespace wavetank::reports
