@@ -18,6 +18,8 @@
 namespace wavetank::reports {
 namespace {
 
+/// A search of at most so many faults also lists the first that passed with a remark.
+constexpr size_t kFewFaults = 20;
 constexpr size_t kListedRemarks = 2;
 constexpr size_t kNamedInUntried = 3;
 
@@ -32,6 +34,7 @@ std::string outcome_sentence(const scenarios::RealSearch& search) {
     if (count > 0) parts.push_back(fmt::format("{} {}", count, words));
     tried += static_cast<uint64_t>(count);
   }
+  if (parts.size() == 1 && tried > 1) parts.front().insert(0, "all ");
   return fmt::format("The search of `{}` tried {}{}{}.", search.scenario, counted(tried, "fault"),
                      parts.empty() ? "" : ": ", joined(parts));
 }
@@ -65,6 +68,7 @@ std::vector<std::string> untried_sentences(const scenarios::RealSearch& search) 
 
 std::string search_outcome_lines(const scenarios::RealSearch& search, const TerminalOptions& options) {
   std::string text = indented_lines(unconfirmed_sentences(search) + outcome_sentence(search), 0);
+  if (search.faults.size() > kFewFaults) return wrapped(text, options.width());
   size_t remarks = 0;
   for (const scenarios::SearchedFault& fault : search.faults)
     if (fault.state == scenarios::SearchedFault::State::kPassed && !fault.reason.empty() && remarks++ < kListedRemarks)

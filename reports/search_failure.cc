@@ -80,18 +80,15 @@ std::string failure_conclusion(const scenarios::RunResult& run, const std::strin
   if (printed == nullptr) {
     text = "\n" + failure_account(run, fault, options);
   } else if (printed->is_outdated) {
-    text = "\nShrinking has changed the failure.\n" + failure_account(run, fault, options);
+    text = "\nThe reproducer fails in another way.\n" + failure_account(run, fault, options);
   } else {
     if (printed->command != run.command) text = "  The reproducer has moved.\n" + reproduce_line(run);
-    sentences.push_back(printed->additions);
+    sentences = printed->additions;
   }
   if (run.real) sentences.push_back(repeats_sentence(*run.real));
   std::erase(sentences, "");
+  text += shrunk_lines(run, kAccountDepth, Ink(options.color));
   text += account_prose(joined(sentences, " "), options);
-  if (options.verbose)
-    text += shrunk_lines(run, kAccountDepth, Ink(options.color));
-  else if (run.shrunk)
-    text += account_prose(shrunk_summary(*run.shrunk) + ".", options);
   return text + (run.real ? acceptance_lines(*run.real) : "");
 }
 

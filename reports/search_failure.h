@@ -2,6 +2,7 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "reports/terminal.h"
 #include "scenarios/result.h"
@@ -11,9 +12,9 @@ namespace wavetank::reports {
 /// A failure whose account is on the terminal already.
 struct PrintedFailure {
   std::string scenario;
-  std::string command;       ///< that the account gave for its reproducer
-  bool is_outdated = false;  ///< shrinking has changed the faults or the cause
-  std::string additions;     ///< the sentences that its story has gained since
+  std::string command;                 ///< that the account gave for its reproducer
+  bool is_outdated = false;            ///< the run that is kept has other checks or another cause
+  std::vector<std::string> additions;  ///< sentences on what has been found since
 };
 
 /// The fault, the violated checks, the cause, and the command that repeats it. `fault` is a sentence.

@@ -1,5 +1,4 @@
-// A later run of the same plan has other times and offsets. The account is printed again only if it says something
-// else.
+// Another run of a failure has other times and offsets, so the account is printed again only for another cause.
 #include "program/tester/search_failures.h"
 
 #include <fmt/format.h>
@@ -62,9 +61,16 @@ void make_exact(real::FoundFailure& failure, const real::SearchSettings& setting
   if (!was_interrupted()) failure = std::move(exact);
 }
 
-bool has_same_account(const scenarios::RunResult& run, const scenarios::RunResult& announced) {
-  const bool has_fewer_faults = run.shrunk && run.shrunk->faults.size() < run.shrunk->faults_before;
-  return !has_fewer_faults && run.outcome == announced.outcome && real::fails_alike(run, announced);
+/// The causes of `run` that the account of `announced` did not have.
+std::vector<std::string> new_cause_sentences(const scenarios::RunResult& run, const scenarios::RunResult& announced) {
+  std::vector<std::string> sentences;
+  if (!run.real || !announced.real) return sentences;
+  for (const scenarios::FailureCause& cause : run.real->causes)
+    if (std::string sentence = fmt::format("Also: {}.", cause.title);
+        std::ranges::count(announced.real->causes, cause.pattern, &scenarios::FailureCause::pattern) == 0 &&
+        std::ranges::count(sentences, sentence) == 0)
+      sentences.push_back(std::move(sentence));
+  return sentences;
 }
 
 }  // namespace
@@ -105,10 +111,12 @@ void SearchFailures::conclude(real::FoundFailure failure, real::SearchSettings s
   runs_.keep_failure(failure.scenario, failure.run, origin_, failure.record ? &*failure.record : nullptr);
   if (announced) {
     const std::string story = story_of(failure.run);
+    std::vector<std::string> additions = new_cause_sentences(failure.run, announced->run);
+    if (story.size() > account_length) additions.push_back(story.substr(account_length + 1));
     runs_.note_printed({.scenario = failure.run.scenario,
                         .command = announced->run.command,
-                        .is_outdated = !has_same_account(failure.run, announced->run),
-                        .additions = story.substr(std::min(account_length + 1, story.size()))});
+                        .is_outdated = !real::fails_alike(failure.run, announced->run),
+                        .additions = std::move(additions)});
   }
   suite.scenarios.push_back(scenarios::judge(asked_of_real(failure.scenario), {&failure.run}, true));
   suite.runs.push_back(std::move(failure.run));

@@ -152,8 +152,10 @@ void write_cause(Html& html, const scenarios::SuiteResult& suite, const scenario
   const std::string plan = !suite.real_searches.empty() && !run.ledger.empty() && scenario != nullptr
                                ? fmt::format("The fault: {} ", scenario->summary)
                                : "";
+  std::string result = headline(run);
+  if (!result.ends_with('.')) result += '.';
   html.element("p", {{"class", "setting"}},
-               fmt::format("{}The result: {}. {}", plan, headline(run), repeats_sentence(*run.real)));
+               fmt::format("{}The result: {} {}", plan, result, repeats_sentence(*run.real)));
   write_copyable(html, reproduce_command(run, suite.settings));
 }
 

@@ -5,6 +5,8 @@
 
 #include <algorithm>
 
+#include "env/text.h"
+
 namespace wavetank::reports {
 namespace {
 
@@ -27,15 +29,20 @@ std::vector<MomentLine> events_of_moment(const scenarios::RunResult& run, const 
     if (fault.touched > 0 && is_in_time && (last == nullptr || fault.start > last->start)) last = &fault;
   }
   std::vector<MomentLine> events;
-  if (last != nullptr)
-    events.push_back({last->start - Time{}, "fault", fmt::format("{}: {}", last->kind, last->what), false});
+  if (last != nullptr) {
+    // "here" refers to the fault's trigger, which this place does not show.
+    const bool names_target = !last->what.empty() && !mentions(last->what, "here");
+    events.push_back({last->start - Time{}, "fault", last->kind + (names_target ? ": " + last->what : ""), false});
+  }
   for (const scenarios::DiagramStep& step : cause.steps)
     if (step.decisive) events.push_back({step.at - Time{}, step.from, step.text, false});
   return events;
 }
 
-/// Those that are nearest to one of the `times`, in their own order.
-std::vector<MomentLine> nearest_log_lines(const scenarios::ProcessLog& log, const std::vector<Duration>& times) {
+/// Those that are nearest to one of the `times`, in their own order. `with_last` adds the last line, which often
+/// says why a program is stuck.
+std::vector<MomentLine> nearest_log_lines(const scenarios::ProcessLog& log, const std::vector<Duration>& times,
+                                          bool with_last) {
   std::vector<std::pair<Duration, size_t>> near;
   for (size_t i = 0; i < log.lines.size(); ++i) {
     Duration distance = kReachOfMoment;
@@ -45,6 +52,10 @@ std::vector<MomentLine> nearest_log_lines(const scenarios::ProcessLog& log, cons
   }
   std::ranges::sort(near);
   near.resize(std::min(near.size(), kLinesOfNode));
+  if (const size_t last = log.lines.size() - 1;
+      with_last && !log.lines.empty() && log.lines[last].at > 0_s &&
+      std::ranges::count(near, last, &std::pair<Duration, size_t>::second) == 0)
+    near.emplace_back(0_s, last);
   std::ranges::sort(near, {}, &std::pair<Duration, size_t>::second);
   std::vector<MomentLine> lines;
   lines.reserve(near.size());
@@ -76,7 +87,8 @@ void write_moment(Html& html, const scenarios::RunResult& run, const scenarios::
   for (const scenarios::DiagramStep& step : cause.steps) times.push_back(step.at - Time{});
   size_t nodes = 0;
   for (const scenarios::ProcessLog* log : logs_by_relevance(*run.real, cause)) {
-    const std::vector<MomentLine> own = nearest_log_lines(*log, times);
+    const std::vector<MomentLine> own =
+        nearest_log_lines(*log, times, run.outcome == scenarios::Outcome::kNotConverged);
     lines.insert(lines.end(), own.begin(), own.end());
     if (!own.empty() && ++nodes == kNodesOfMoment) break;
   }

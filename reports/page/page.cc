@@ -67,6 +67,8 @@ std::string suite_footer(const scenarios::SuiteResult& suite) {
 }  // namespace
 
 std::string title_of(const scenarios::SuiteResult& suite) {
+  // Each failure of a search is a further scenario.
+  if (suite.real_searches.size() == 1) return suite.real_searches.front().scenario;
   return suite.scenarios.size() == 1 ? suite.scenarios.front().name
                                      : fmt::format("{} scenarios", suite.scenarios.size());
 }

@@ -49,16 +49,16 @@ class AnswerTest(unittest.TestCase):
         self.assertRegex(text, r"before, during and after each fault, so orders gets `records: \d+`")
         self.assertRegex(text, r"\nPASSED \(quick: .*\) in wall time, with \d+ kinds? of fault untried\n$")
         reasons = {cell["omission"] for cell in self.results()["real_searches"][0]["cells"]
-                   if cell.get("omission", "it is beyond this set") != "it is beyond this set"
-                   and cell.get("applies", True)}
+                   if cell["omission"] not in ("", "it is beyond this set") and cell["applies"]}
         self.assertEqual(set(re.findall(r"Not tried on .*? \((.*?)\)\.", " ".join(text.split()))), reasons)
         self.assertNotIn("changes of ownership", text)
         self.assertIn("changes of ownership", self.printed(0, PROGRAM, "report", "run.json", "--verbose"))
 
-    def test_a_failure_is_short_and_has_one_account_and_one_reproducer(self):
+    def test_a_failure_has_one_account_and_one_reproducer(self):
         for time in TIMES:
             text = self.printed(1, *QUICK, *LOSES, time, "--failures", time[2:])
-            self.assertLessEqual(len(text.splitlines()), 30, text)
+            # The length of the cause depends on the fault.
+            self.assertLessEqual(len(re.sub(r"(?s)  Why: .*?(?=  Reproduce: )", "", text).splitlines()), 22, text)
             self.assertEqual(text.count("Why: "), 1, text)
             self.assertEqual(self.kept_files(time[2:]), ["record.jsonl.gz", "reference.jsonl.gz", "yaml"])
             self.assertEqual(re.findall("Reproduce: (.*)", text), [self.results()["runs"][-1]["reproduce"]])
@@ -77,20 +77,23 @@ class AnswerTest(unittest.TestCase):
             results = self.results()
             self.assertEqual((results["verdict"], results["exit_code"], results["interrupted"]), ("failed", 130, True))
             real = results["runs"][-1]["real"]
-            self.assertEqual(real["cause"]["pattern"], "early-commit")
+            self.assertIn("An offset was committed", real["cause"]["title"])
             self.assertEqual(real.get("failed_repeats"), real.get("repeats"))
-            self.assertRegex((self.folder / "page.html").read_text(), r"<h1.*Failed in \w+ time")
+            page = (self.folder / "page.html").read_text()
+            self.assertRegex(page, r"<h1.*Failed in \w+ time")
+            first_screen = page[page.index("<h1"):page.index("What was tried")]
+            self.assertRegex(first_screen, r'(?s)An offset was committed.*"sequence".*"log-excerpt".*retrying, because')
             self.assertEqual(self.kept_files(time[2:]), ["record.jsonl.gz", "reference.jsonl.gz", "yaml"])
             self.printed(1, PROGRAM, "test", results["runs"][-1]["reproducer"])
 
     def test_the_time_for_shrinking_is_a_minute_unless_an_option_sets_it(self):
-        narrowed = "neighbouring messages"
+        narrowed = r"The fault `\w+` (also fails|was tried)"
         for options, time in ([], "1min"), (["--shrink"], "10min"), (["--shrink=3min"], "3min"):
             text = " ".join(self.printed(1, *QUICK, *LOSES, "--deterministic", *options).split())
             self.assertRegex(text, f"Shrinking it takes up to {time};.*Reproduce: .*{narrowed}")
         self.assertEqual(self.kept_files("wavetank-failures"), ["record.jsonl.gz", "reference.jsonl.gz", "yaml"])
         self.printed(1, *QUICK, *LOSES, "--deterministic", "--shrink=0s")
-        self.assertNotIn(narrowed, self.results()["runs"][-1]["real"]["cause"]["story"])
+        self.assertNotRegex(self.results()["runs"][-1]["real"]["cause"]["story"], narrowed)
         self.assertIn("--shrink: ", self.printed(2, *QUICK, "--shrink=soon"))
 
     def test_a_terminal_shows_each_status_and_keeps_none(self):
