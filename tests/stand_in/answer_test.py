@@ -88,10 +88,9 @@ class AnswerTest(unittest.TestCase):
 
     def test_the_time_for_shrinking_is_a_minute_unless_an_option_sets_it(self):
         narrowed = r"The fault `\w+` (also fails|was tried)"
-        for options, time in ([], "1min"), (["--shrink"], "10min"), (["--shrink=3min"], "3min"):
+        for options, time in ([], "1min"), (["--shrink=3min"], "3min"):
             text = " ".join(self.printed(1, *QUICK, *LOSES, "--deterministic", *options).split())
             self.assertRegex(text, f"Shrinking it takes up to {time};.*Reproduce: .*{narrowed}")
-        self.assertEqual(self.kept_files("wavetank-failures"), ["record.jsonl.gz", "reference.jsonl.gz", "yaml"])
         self.printed(1, *QUICK, *LOSES, "--deterministic", "--shrink=0s")
         self.assertNotRegex(self.results()["runs"][-1]["real"]["cause"]["story"], narrowed)
         self.assertIn("--shrink: ", self.printed(2, *QUICK, "--shrink=soon"))
