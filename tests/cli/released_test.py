@@ -183,6 +183,9 @@ class Released(unittest.TestCase):
                     if release == "7f9db55" and name in ("pipeline/results.json", "flink/results.json"):
                         for scenario in stored["scenarios"]:
                             scenario["text"] = LEAKED_SECRET.sub("(hidden)", scenario["text"])
+                    # This search was interrupted after it had confirmed a failure. Its exit code is still 130.
+                    if release == "7f9db55" and name == "shop/results.json":
+                        stored["verdict"] = "failed"
                     self.assertEqual(list(differences(stored.get("tuning", stored), again)), [])
                     self.wavetank(0, "report", name, "--html", "page.html")
 
