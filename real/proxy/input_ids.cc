@@ -75,6 +75,15 @@ bool ends_with_field_name(std::string_view before, std::string_view name) {
          boost::iequals(before.substr(begin), name, std::locale::classic());
 }
 
+/// Whether a binary length precedes exactly these bytes, and a letter follows them, as the type of the next column
+/// does in PostgreSQL's replication stream. A byte of text, such as a line feed before an id of ten
+/// characters, is a length only after the zero of a wider number.
+bool is_delimited_by_length(std::string_view bytes, size_t begin, size_t end) {
+  if (begin == 0 || byte_index(bytes[begin - 1]) != end - begin) return false;
+  if (end == bytes.size() || !is_ascii_letter(bytes[end])) return false;
+  return !is_ascii_text(bytes[begin - 1]) || (begin > 1 && bytes[begin - 2] == '\0');
+}
+
 }  // namespace
 
 uint32_t InputIds::child_of(uint32_t node, char byte) const {
@@ -129,17 +138,20 @@ bool InputIds::is_whole(const Text& text, size_t begin, size_t end) const {
   return std::ranges::all_of(bytes.substr(first, end + kTextAroundShortId - first), is_ascii_text);
 }
 
-/// Takes the longest id that begins there, because a repetition may extend `order` to `order-2`.
+/// Takes the id whose length is given, or else the longest that begins there, because a repetition may extend `order`
+/// to `order-2`.
 void InputIds::match_at(const Text& text, size_t begin, std::vector<uint32_t>& found) const {
   const std::string_view bytes = text.bytes;
   uint32_t holder = 0;
   size_t matched = 0;  // the end of its id
   size_t end = begin + 1;
   for (uint32_t node = roots_[byte_index(bytes[begin])]; node != 0; node = child_of(node, bytes[end++])) {
-    if (nodes_[node].holder != 0 && is_whole(text, begin, end)) {
+    const bool is_delimited = nodes_[node].holder != 0 && is_delimited_by_length(bytes, begin, end);
+    if (is_delimited || (nodes_[node].holder != 0 && is_whole(text, begin, end))) {
       holder = nodes_[node].holder;
       matched = end;
     }
+    if (is_delimited) break;
     if (end < bytes.size()) continue;
     if (text.continues && nodes_[node].child != 0) return;
     break;

@@ -38,6 +38,8 @@ class RelayRules {
   virtual NodeId client_at(const Endpoint& peer, bool local) const = 0;
   /// The frame's exchange has its nodes and its connection. May inject faults.
   virtual Action decide(Frame& frame) = 0;
+  /// In place of decide(), because nothing passes a connection after a dropped frame.
+  virtual void lost_behind_drop(Frame& /*frame*/) {}
   /// A frame that has triggered a partition or a pause is already in the relay, and waits there while this is true.
   virtual bool holds(NodeId from, NodeId to) const = 0;
   /// The client has closed its end of a connection.

@@ -236,8 +236,7 @@ void RelayedConnection::pass_ending(Side& from) {
 bool RelayedConnection::enqueue(Side& from, std::string_view bytes) {
   std::optional<std::vector<Frame>> frames = protocol_->read(&from == &server_, bytes);
   if (!frames) return false;
-  for (Frame& frame : *frames)
-    if (!from.dropping) enqueue_frame(from, frame);
+  for (Frame& frame : *frames) enqueue_frame(from, frame);
   return true;
 }
 
@@ -248,6 +247,7 @@ void RelayedConnection::enqueue_frame(Side& from, Frame& frame) {
   frame.behind = from.queue.last_hold();
   frame.orphaned = &from == &server_ && client_.ending != Ending::kNone;
   frame.protocol = protocol_.get();
+  if (from.dropping) return rules_.lost_behind_drop(frame);
   const Action action = rules_.decide(frame);
   from.dropping = action.treatment == Treatment::kDropped;
   if (from.dropping) {

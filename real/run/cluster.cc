@@ -360,6 +360,14 @@ Action ProcessCluster::decide(Frame& frame) {
   return action;
 }
 
+/// A client that waits for no reply keeps writing into such a connection, and its account needs those messages.
+void ProcessCluster::lost_behind_drop(Frame& frame) {
+  if (!is_service_message(frame.exchange)) return;
+  frame.exchange.at = now();
+  frame.exchange.treatment = Treatment::kDropped;
+  watcher_.exchanged(std::move(frame.exchange));
+}
+
 void ProcessCluster::announce(std::string_view step, NodeId from, NodeId to) {
   for (Observer* observer : effect_observers_)
     observer->about_to({.at = now(), .node = from, .message = message_type(step), .receiver = to});

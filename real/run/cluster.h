@@ -162,6 +162,7 @@ class ProcessCluster final : public Cluster, private RelayRules {
                                               std::vector<std::string> variables);
   NodeId client_at(const Endpoint& peer, bool local) const override;
   Action decide(Frame& frame) override;
+  void lost_behind_drop(Frame& frame) override;
   bool holds(NodeId from, NodeId to) const override;
   void client_left(uint32_t connection) override;
   std::optional<uint64_t> bandwidth(NodeId from, NodeId to) const override;

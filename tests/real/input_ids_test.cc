@@ -71,6 +71,26 @@ TEST(InputIds, a_long_id_is_found_between_the_bytes_of_a_binary_protocol) {
   EXPECT_EQ(inputs_in_reads(ids, {"ff" + id}), FoundInputs());
 }
 
+TEST(InputIds, a_length_ends_an_id_that_a_letter_follows_as_in_the_replication_stream_of_postgresql) {
+  const InputIds ids = numbered_ids("order-no");
+  const auto column = [](const std::string& value) {
+    return std::string("t\0\0\0", 4) + static_cast<char>(value.size()) + value;
+  };
+  for (const uint32_t input : {1, 12, 120}) {
+    const std::string row = column(fmt::format("order-no{}", input)) + column("100");
+    for (size_t split = 0; split <= row.size(); ++split)
+      EXPECT_EQ(inputs_in_reads(ids, {row.substr(0, split), row.substr(split)}), FoundInputs{input}) << split;
+  }
+  for (const std::string& longer : {column("order-no12t"), column("order-no129"), std::string("1\norder-no12t")})
+    EXPECT_EQ(inputs_in_reads(ids, {longer + column("100")}), FoundInputs()) << longer;
+
+  InputIds alike;
+  alike.add({"ab-1"}, 0);
+  alike.add({"ab-1t"}, 1);
+  EXPECT_EQ(inputs_in_reads(alike, {column("ab-1") + column("100")}), FoundInputs{0});
+  EXPECT_EQ(inputs_in_reads(alike, {column("ab-1t") + column("100")}), FoundInputs{1});
+}
+
 TEST(InputIds, the_longest_id_wins_and_equal_ids_of_two_inputs_both_count) {
   InputIds ids;
   ids.add({"ord-7"}, 0);
