@@ -47,27 +47,54 @@ void add_check(const std::string& check, const NamedFaults& named, std::set<Fail
     parts.insert({"", check, {named.description, fault.name.empty() ? named.description : fault.name}});
 }
 
+/// A reproducer has the description of its fault as a sentence.
+std::string comparable_name(std::string_view name) {
+  return lower_case(name.ends_with('.') ? name.substr(0, name.size() - 1) : name);
+}
+
+/// Null if no entry accepts it.
+const KnownFailureSpec* entry_for_part(const FailurePart& part, const ApplicationSpec& spec) {
+  const auto entry = std::ranges::find_if(spec.known_failures, [&](const KnownFailureSpec& known) {
+    return known.cause == part.cause && known.check == part.check &&
+           std::ranges::count(part.faults, comparable_name(known.fault), comparable_name) != 0;
+  });
+  return entry == spec.known_failures.end() ? nullptr : &*entry;
+}
+
+/// Those under the cause's own name, unless only a former name is accepted.
+std::set<FailurePart> parts_of_cause(const scenarios::FailureCause& cause, const std::string& check,
+                                     const NamedFaults& named, const ApplicationSpec& spec) {
+  const auto parts_under = [&](std::string_view name) {
+    std::set<FailurePart> parts;
+    if (name == kUnknownCause.name)
+      add_check(check, named, parts);
+    else
+      parts.insert({std::string(name), "", kinds_behind(cause, named.faults)});
+    return parts;
+  };
+  const auto is_accepted = [&](std::string_view name) {
+    return std::ranges::all_of(parts_under(name),
+                               [&](const FailurePart& each) { return entry_for_part(each, spec) != nullptr; });
+  };
+  for (const FormerName& each : kFormerNames)
+    if (each.name == cause.pattern && !is_accepted(each.name) && is_accepted(each.former))
+      return parts_under(each.former);
+  return parts_under(cause.pattern);
+}
+
 std::set<FailurePart> parts_of_failure(const scenarios::RunResult& run, const scenarios::RealRun& real,
-                                       const NamedFaults& named) {
+                                       const NamedFaults& named, const ApplicationSpec& spec) {
   std::set<FailurePart> parts;
   for (const std::string& check : scenarios::violated_by(run)) {
     bool explained = false;
     for (const scenarios::FailureCause& cause : real.causes) {
       if (std::ranges::count(cause.checks, check) == 0) continue;
       explained = true;
-      if (cause.pattern == kUnknownCause.name)
-        add_check(check, named, parts);
-      else
-        parts.insert({cause.pattern, "", kinds_behind(cause, named.faults)});
+      parts.merge(parts_of_cause(cause, check, named, spec));
     }
     if (!explained) add_check(check, named, parts);
   }
   return parts;
-}
-
-/// A reproducer has the description of its fault as a sentence.
-std::string comparable_name(std::string_view name) {
-  return lower_case(name.ends_with('.') ? name.substr(0, name.size() - 1) : name);
 }
 
 /// A fault without an `id` is numbered, and another kind of fault may later get its number.
@@ -119,12 +146,9 @@ void accept_known_failures(const scenarios::Scenario& scenario, const NamedFault
   scenarios::RealRun& real = *run.real;
   real.known.clear();
   real.acceptance.clear();
-  for (const FailurePart& part : parts_of_failure(run, real, faults)) {
-    const auto entry = std::ranges::find_if(spec->known_failures, [&](const KnownFailureSpec& known) {
-      return known.cause == part.cause && known.check == part.check &&
-             std::ranges::count(part.faults, comparable_name(known.fault), comparable_name) != 0;
-    });
-    if (entry == spec->known_failures.end()) {
+  for (const FailurePart& part : parts_of_failure(run, real, faults, *spec)) {
+    const KnownFailureSpec* const entry = entry_for_part(part, *spec);
+    if (entry == nullptr) {
       if (std::string line = entry_line(part); std::ranges::count(real.acceptance, line) == 0)
         real.acceptance.push_back(std::move(line));
     } else if (std::ranges::count(real.known, entry->name, &scenarios::KnownFailure::name) == 0) {

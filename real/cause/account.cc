@@ -1,9 +1,23 @@
-// Chooses the account that fits a kind of damage.
+// Chooses the account that fits a kind of damage, and puts the facts that need no id before it.
 #include "real/cause/account.h"
+
+#include <algorithm>
 
 #include "real/cause/account_parts.h"
 
 namespace wavetank::real {
+namespace {
+
+/// An output is polled, so a result can be noticed this long after its program fell silent.
+constexpr Duration kLatestSighting = 3_s;
+
+/// The other departures have lost a result that would be missing even if the program had gone on.
+bool may_be_due_to_silence(Departure departure) {
+  return departure == Departure::kOther || departure == Departure::kAbandonedWrite ||
+         departure == Departure::kNotDeliveredAfterRestart;
+}
+
+}  // namespace
 
 Accounts::Accounts(const Record& record, const std::vector<TracedResult>& results,
                    const std::vector<DamagedResult>& damaged)
@@ -12,13 +26,57 @@ Accounts::Accounts(const Record& record, const std::vector<TracedResult>& result
   for (const DamagedResult& result : damaged)
     for (const size_t input : result.inputs) is_damaged[input] = true;
   for (const InputEntry& input : record.input) usual_.try_emplace(input.topic, paths_, input.topic, is_damaged);
-  for (const Stream& stream : record.streams)
-    for (const StoredRecord& each : stream.records)
-      if (stream.reference == 0 && !each.current && each.value)
-        gone_.try_emplace({stream.name, *each.value}, each.seen);
+  for (const Stream& stream : record.streams) {
+    if (stream.reference != 0 || stream.kind == Stream::Kind::kInput) continue;
+    OutputEnd& end = output_ends_[stream.name];
+    for (const StoredRecord& each : stream.records) {
+      end.written = std::max(end.written, each.written);
+      if (!each.current && each.value) gone_.try_emplace({stream.name, *each.value}, each.seen);
+    }
+  }
+  for (const TracedResult& each : results)
+    if (const auto end = output_ends_.find(each.output.topic); end != output_ends_.end())
+      end->second.input = std::max(end->second.input.value_or(0), each.input);
+}
+
+/// Whether the output ended with the silence, and the result was still to come then.
+bool Accounts::follows_silence(const DamagedResult& result, const SilentLink& silence) const {
+  const auto end = output_ends_.find(result.output);
+  if (end == output_ends_.end() || seen_before_loss(result) != Time::never() ||
+      (result.kind != DamagedResult::Kind::kLost && result.kind != DamagedResult::Kind::kTooLow))
+    return false;
+  const std::vector<InputEntry>& inputs = paths_.record().input;
+  const Time since = std::max(silence.last->at, Time{});
+  if (const std::optional<size_t> last = end->second.input; last && result.inputs.size() == 1)
+    return inputs[*last].sent <= since && result.inputs.front() > *last;
+  if (end->second.written > since + kLatestSighting) return false;
+  if (result.inputs.size() == 1) return inputs[result.inputs.front()].sent >= end->second.written - kLatestSighting;
+  return result.expected && result.expected->written >= end->second.written - kLatestSighting;
+}
+
+Account Accounts::opened(Account account, const std::string& silences) const {
+  if (!account.text.empty()) account.text = facts_.before(silences + account.text, account.period);
+  return account;
+}
+
+std::string Accounts::with_facts(const std::string& text) const {
+  return facts_.before(silence_sentences(*this) + text, kWholeRun);
 }
 
 Account Accounts::of(const DamagedResult& result, std::span<const Carrier> carriers) const {
+  Account account = of_path(result, carriers);
+  const SilentLink* const stuck = silences_.stuck();
+  if (silences_.all().empty() || !follows_silence(result, stuck != nullptr ? *stuck : silences_.all().front()))
+    return opened(std::move(account));
+  if (stuck == nullptr || !may_be_due_to_silence(account.departure))
+    return opened(std::move(account), silence_sentences(*this));
+  return opened(account_of_stuck_program(*this, *stuck,
+                                         result.inputs.size() == 1
+                                             ? "every later result is missing from " + result.output
+                                             : "the output " + result.output + " has stopped"));
+}
+
+Account Accounts::of_path(const DamagedResult& result, std::span<const Carrier> carriers) const {
   const DamageCase damage{*this, result, paths_.steps_of_carriers(carriers)};
   if (result.inputs.size() != 1) return account_of_value(damage);
   if (result.kind == DamagedResult::Kind::kLost) return account_of_loss(damage);
@@ -26,9 +84,15 @@ Account Accounts::of(const DamagedResult& result, std::span<const Carrier> carri
   return repeated ? std::move(*repeated) : account_of_value(damage);
 }
 
-Account Accounts::of(const ResultPair& reordered) const { return account_of_reordering(*this, reordered); }
+Account Accounts::of(const ResultPair& reordered) const { return opened(account_of_reordering(*this, reordered)); }
 
-Account Accounts::of(const Obstacle& obstacle) const { return account_of_stall(*this, obstacle); }
+Account Accounts::of(const Obstacle& obstacle) const {
+  const SilentLink* const stuck = silences_.stuck();
+  const Surroundings& around = paths_.around();
+  const bool is_stuck = stuck != nullptr && (obstacle.node >= paths_.record().header.nodes.size() ||
+                                             around.role(obstacle.node) == around.role(stuck->process.node));
+  return opened(is_stuck ? account_of_stuck_program(*this, *stuck, "") : account_of_stall(*this, obstacle));
+}
 
 Time Accounts::seen_before_loss(const DamagedResult& lost) const {
   if (!lost.expected || !lost.expected->value) return Time::never();

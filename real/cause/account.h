@@ -9,7 +9,9 @@
 #include <string>
 #include <vector>
 
+#include "real/cause/fault_facts.h"
 #include "real/cause/paths.h"
+#include "real/cause/silent_links.h"
 #include "real/cause/usual_path.h"
 #include "real/progress/obstacles.h"
 
@@ -19,6 +21,12 @@ namespace wavetank::real {
 enum class Departure : uint8_t {
   kOther,
   kConsumerEnded,             ///< between a service's delivery and the result, and the input never came again
+  kNeverAcknowledged,         ///< likewise, and the consumer had sent that service nothing since
+  kStrandedAtDeploy,          ///< likewise, and a deploy replaced the consumer
+  kLeftInStore,               ///< by a process that had answered its caller, and ended before it passed the input on
+  kUnawaitedWrite,            ///< was lost, and its sender never waits for a reply
+  kAbandonedWrite,            ///< did not succeed, and its input was neither retried nor delivered again
+  kStuck,                     ///< a live program never returned to a server
   kUnconfirmedWrite,          ///< a caller got its reply before a service had answered the write
   kRedelivered,               ///< by a service, and its result was written again
   kResent,                    ///< to a service, after a write that got no reply
@@ -29,12 +37,13 @@ enum class Departure : uint8_t {
 
 struct Account {
   std::string title = {};
-  std::string text = {};  ///< one or two sentences; "": the record does not show the input's path
+  std::string text = {};  ///< a few sentences; "": the record does not show the input's path
   std::vector<scenarios::DiagramStep> steps = {};
   Departure departure = Departure::kOther;
   std::string node = {};  ///< these three as in scenarios::FailureCause
   std::string moment = {};
   std::string service = {};
+  TimeSpan period = {};  ///< in which it went wrong
 };
 
 class Accounts {
@@ -47,13 +56,30 @@ class Accounts {
   Account of(const ResultPair& reordered) const;
   Account of(const Obstacle& obstacle) const;
 
+  /// `text` behind the facts that need no id, for damage without a path.
+  std::string with_facts(const std::string& text) const;
+
   const Paths& paths() const { return paths_; }
+  const SilentLinks& silences() const { return silences_; }
   const UsualPath& usual_path(size_t input) const { return usual_.at(paths_.record().input[input].topic); }
   /// When a lost result was in its output before it disappeared; Time::never() if it never was.
   Time seen_before_loss(const DamagedResult& lost) const;
 
  private:
+  /// The last input of an output's results, and when the last of them was written.
+  struct OutputEnd {
+    std::optional<size_t> input;
+    Time written;
+  };
+
+  Account of_path(const DamagedResult& result, std::span<const Carrier> carriers) const;
+  bool follows_silence(const DamagedResult& result, const SilentLink& silence) const;
+  Account opened(Account account, const std::string& silences = "") const;
+
   Paths paths_;
+  FaultFacts facts_{paths_};
+  SilentLinks silences_{paths_};
+  std::map<std::string, OutputEnd> output_ends_;
   std::map<std::string, UsualPath> usual_;                              // by the name of the input
   std::map<std::pair<std::string_view, std::string_view>, Time> gone_;  // by output and value
 };

@@ -40,7 +40,7 @@ class UndeliveredAccount {
                         around_.name(lost->server), subject, around_.name(lost->node), narrative_.node_did(*end)),
             false);
         return narrative_.finish("A consumer ended while an input was on its way to it", lost->node,
-                                 Departure::kConsumerEnded);
+                                 departure_without_acknowledgement(around_, lost->by));
       }
       narrative_.add_text(fmt::format("{} sent {} to {} in a message that never arrived, and never delivered it again",
                                       around_.name(lost->server), subject, around_.name(lost->node)),

@@ -7,6 +7,7 @@
 #include "real/cause/account_parts.h"
 #include "real/cause/narrative.h"
 #include "real/cause/story.h"
+#include "real/record/versions.h"
 
 namespace wavetank::real {
 namespace {
@@ -220,6 +221,14 @@ class LossAccount {
     return uses_service;
   }
 
+  /// Its write may have been among the lost messages, if those do not show their ids.
+  bool has_lost_message() const {
+    return std::ranges::any_of(around_.requests_of(delivery_.by, work_), [&](const Exchange* each) {
+      return each->treatment == Treatment::kDropped && each->inputs.empty() &&
+             around_.role(each->server) != delivery_.place;
+    });
+  }
+
   Account conclude(const PathStep* failed_write, bool ended, bool handed_over) {
     const auto finish = [&](const char* title, Departure departure = Departure::kOther) {
       return narrative_.finish(title, delivery_.node, departure);
@@ -231,8 +240,10 @@ class LossAccount {
     if (failed_write != nullptr)
       return finish(acknowledged ? "An input was acknowledged although the write of its result did not succeed"
                                  : "The write of a result did not succeed, and its input never came again");
-    if (ended && delivery_.is_inferred() && !delivery_.of_call)
-      return finish("A consumer ended between taking an input and writing its result", Departure::kConsumerEnded);
+    if (ended && delivery_.is_inferred() && !delivery_.of_call && !has_lost_message())
+      return finish(
+          "A consumer ended between taking an input and writing its result",
+          is_unacknowledged() ? departure_without_acknowledgement(around_, delivery_.by) : Departure::kConsumerEnded);
     if (ended)
       return finish(acknowledged ? "A process acknowledged an input, and ended without its result"
                                  : "A process ended without the result of an input, which never came again");
@@ -299,14 +310,15 @@ Account account_of_unseen_loss(const DamageCase& damage, const std::set<std::str
   const auto down = std::ranges::find_if(downtimes, [&](const Downtime& each) { return each.until() >= input.sent; });
   if (down == downtimes.end()) return narrative.finish("An input was lost where its id cannot be seen", kNoNode);
   narrative.add_text(narrative.downtime(*down), false);
-  return narrative.finish("An input was lost where its id cannot be seen", down->began->node);
+  const bool is_only_suspect = around.is_program(down->began->node) &&
+                               down->began->at <= input.sent + kLatestRelatedEnd &&
+                               down->began->at <= around.record().first_fault() + kSlackOfWork;
+  return narrative.finish("An input was lost where its id cannot be seen",
+                          is_only_suspect ? down->began->node : kNoNode);
 }
 
-}  // namespace
-
-Account account_of_loss(const DamageCase& damage) {
-  const std::vector<Handling> handlings = handlings_of_lost(damage);
-  const LastHolder holder = holder_without_write(damage, handlings);
+Account account_of_last_step(const DamageCase& damage, const std::vector<Handling>& handlings,
+                             const LastHolder& holder) {
   if (holder.handling == nullptr || damage.accounts.seen_before_loss(damage.result) != Time::never())
     if (std::optional<Account> lost = account_of_service_loss(damage, handlings)) return std::move(*lost);
   if (holder.handling != nullptr) return LossAccount(damage, handlings, holder).build();
@@ -316,6 +328,32 @@ Account account_of_loss(const DamageCase& damage) {
     return account_of_unseen_loss(damage, programs);
   if (handlings.empty()) return {};
   return LossAccount(damage, handlings, {&last_handling_of(damage, handlings)}).build();
+}
+
+}  // namespace
+
+Departure departure_without_acknowledgement(const Surroundings& around, Incarnation consumer) {
+  const ProcessEvent* const end = around.end_of(consumer);
+  const auto replaces_it = [&](const VersionChange& each) {
+    return each.event->node == consumer.node && around.process_at(consumer.node, each.event->at - 1_ms) == consumer;
+  };
+  return end != nullptr && std::ranges::any_of(version_changes(around.record()), replaces_it)
+             ? Departure::kStrandedAtDeploy
+             : Departure::kNeverAcknowledged;
+}
+
+Account account_of_loss(const DamageCase& damage) {
+  const std::vector<Handling> handlings = handlings_of_lost(damage);
+  const LastHolder holder = holder_without_write(damage, handlings);
+  const ProcessEvent* const end =
+      holder.missing != nullptr ? damage.around().end_of(holder.handling->process()) : nullptr;
+  if (end != nullptr && end->at <= holder.handling->delivery->at + kLatestRelatedEnd &&
+      damage.accounts.seen_before_loss(damage.result) == Time::never())
+    if (std::optional<Account> stranded = account_of_stranded_row(damage, handlings, *holder.missing, *end))
+      return std::move(*stranded);
+  Account account = account_of_last_step(damage, handlings, holder);
+  if (account.departure != Departure::kOther) return account;
+  return account_of_unconfirmed_write(damage, handlings).value_or(std::move(account));
 }
 
 }  // namespace wavetank::real

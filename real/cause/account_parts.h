@@ -21,10 +21,15 @@ struct DamageCase {
   const UsualPath& usual() const { return accounts.usual_path(input()); }
 };
 
-/// These four are for a result that names its input.
+/// These six are for a result that names its input.
 Account account_of_loss(const DamageCase& damage);
 /// Nothing unless a service had answered its write, and then failed.
 std::optional<Account> account_of_service_loss(const DamageCase& damage, const std::vector<Handling>& handlings);
+/// Nothing unless a service had delivered the input, and a fault kept its last holder's write from being confirmed.
+std::optional<Account> account_of_unconfirmed_write(const DamageCase& damage, const std::vector<Handling>& handlings);
+/// Nothing unless the process of `end` had stored a request and answered it, before its `missing` write.
+std::optional<Account> account_of_stranded_row(const DamageCase& damage, const std::vector<Handling>& handlings,
+                                               const UsualStep& missing, const ProcessEvent& end);
 /// Nothing unless the input was delivered or written more often than usual.
 std::optional<Account> account_of_repetition(const DamageCase& damage);
 Account account_of_reordering(const Accounts& accounts, const ResultPair& pair);
@@ -32,7 +37,13 @@ Account account_of_reordering(const Accounts& accounts, const ResultPair& pair);
 /// For a wrong value, and for any result that sums up several inputs.
 Account account_of_value(const DamageCase& damage);
 Account account_of_stall(const Accounts& accounts, const Obstacle& obstacle);
+/// `consequence` is a clause on the output, or "".
+Account account_of_stuck_program(const Accounts& accounts, const SilentLink& silence, const std::string& consequence);
+/// A sentence on each of the first silences, with a space after it.
+std::string silence_sentences(const Accounts& accounts);
 
+/// For a consumer that ended with an input which it cannot have acknowledged.
+Departure departure_without_acknowledgement(const Surroundings& around, Incarnation consumer);
 /// The first usual delivery that an input lacks; null if it has them all.
 const UsualStep* missing_delivery(const Accounts& accounts, size_t input);
 /// Tells that an input never got this delivery, and what its consumer got instead.

@@ -169,9 +169,11 @@ class StallAccount {
                                calls_it) ||
           std::ranges::any_of(around_.requests_of(process, {down.until()}), calls_its_role))
         continue;
-      narrative_.add_text(fmt::format("{}, and {} sent it nothing in the {} after its return",
-                                      narrative_.downtime(down), around_.name(node_), remaining_since(down.until())),
-                          false);
+      narrative_.downtime(down);
+      narrative_.add_text(
+          fmt::format("{} is alive, but has sent {} nothing in the {} since its return at {}", around_.name(node_),
+                      around_.name(server), remaining_since(down.until()), time_text(down.until())),
+          false);
       return true;
     }
     return false;

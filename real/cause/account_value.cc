@@ -1,5 +1,6 @@
 // A wrong value or a damaged aggregate. No message shows state, so the account tells where its inputs changed hands.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <map>
@@ -51,7 +52,9 @@ class ValueAccount {
     if (deliveries_.empty()) return {};
     if (const JobStep* const restart = around_.last_job_step(JobStep::Kind::kRestart, {Time{}, written_}))
       return describe_restart(*restart);
-    if (const std::optional<ChangeOfHands> change = last_change_of_hands()) return describe_change(*change);
+    const std::vector<ChangeOfHands> changes = changes_of_hands();
+    if (changes.size() > 1 && inputs_.size() > 1) return describe_changes(changes);
+    if (!changes.empty()) return describe_change(changes.back());
     return describe_same_hands();
   }
 
@@ -132,6 +135,7 @@ class ValueAccount {
     if (undelivered.empty()) return std::nullopt;
     const size_t first = undelivered.front();
     Account account = account_of_undelivered(damage_.accounts, first, *missing_delivery(damage_.accounts, first));
+    if (result_.kind == DamagedResult::Kind::kLost && undelivered.size() < inputs_.size()) account.node.clear();
     account.text += fmt::format(" That holds for {} of {}.", undelivered.size(), inputs_name());
     return account;
   }
@@ -198,8 +202,9 @@ class ValueAccount {
     return change;
   }
 
-  /// A result that names its input may still depend on earlier ones, so any of its source counts.
-  std::optional<ChangeOfHands> last_change_of_hands() const {
+  /// The last one of each process, ascending in time. A result that names its input may still depend on earlier ones,
+  /// so any of its source counts.
+  std::vector<ChangeOfHands> changes_of_hands() const {
     std::map<std::pair<Incarnation, TopicPartition>, const PathStep*> last;
     for (const auto& [delivery, input] : deliveries_) last[{delivery->by, delivery->partition}] = delivery;
     if (const PathStep& last_delivery = *deliveries_.back().first; inputs_.size() == 1) {
@@ -209,12 +214,23 @@ class ValueAccount {
       });
       if (other != all.rend()) last[{(*other)->by, (*other)->partition}] = *other;
     }
-    std::optional<ChangeOfHands> latest;
-    for (const auto& [holder, delivery] : last)
-      if (const std::optional<ChangeOfHands> change = change_after(*delivery);
-          change && (!latest || change->at > latest->at))
-        latest = change;
-    return latest;
+    std::vector<ChangeOfHands> changes;
+    for (const auto& [holder, delivery] : last) {
+      const std::optional<ChangeOfHands> change = change_after(*delivery);
+      if (!change) continue;
+      if (changes.empty() || changes.back().last->by != delivery->by)
+        changes.push_back(*change);
+      else if (change->at > changes.back().at)
+        changes.back() = *change;
+    }
+    std::ranges::stable_sort(changes, {}, &ChangeOfHands::at);
+    return changes;
+  }
+
+  /// A key does not tell which of its inputs the result lacks, so `node` is to blame only if no other had any.
+  NodeId culprit(NodeId node) const {
+    const auto went_to_it = [&](const Delivery& each) { return each.first->node == node; };
+    return inputs_.size() == 1 || std::ranges::all_of(deliveries_, went_to_it) ? node : kNoNode;
   }
 
   void describe_release(const ChangeOfHands& change) {
@@ -228,13 +244,17 @@ class ValueAccount {
     narrative_.note(change.at, change.next->node, "takes over " + partition);
   }
 
-  Account describe_change(const ChangeOfHands& change) {
-    const Incarnation holder = change.last->by;
-    const auto is_held = [&](const Delivery& each) {
-      return each.first->by == holder && each.first->at <= change.last->at;
+  static auto held_until(const ChangeOfHands& change) {
+    return [&change](const Delivery& each) {
+      return each.first->by == change.last->by && each.first->at <= change.last->at;
     };
+  }
+
+  /// "7 went to worker-2, which acknowledged 5 of them and was killed at 3.001 s". It must have had one.
+  std::string holder_clause(const ChangeOfHands& change) {
+    const Incarnation holder = change.last->by;
+    const auto is_held = held_until(change);
     const size_t held = count_inputs(is_held, is_held);
-    if (held == 0) return describe_new_holder(change);
     show_delivery(*std::find_if(deliveries_.rbegin(), deliveries_.rend(), is_held));
     const PathStep* acknowledgement = nullptr;
     const size_t acknowledged = count_inputs(is_held, [&](const Delivery& each) {
@@ -253,18 +273,40 @@ class ValueAccount {
           held == 1 ? "acknowledged it" : fmt::format("acknowledged {} of them", share_text(acknowledged, held)));
     }
     describe_release(change);
-    narrative_.add_text(fmt::format("Of {}, {} went to {}, which {}", inputs_name(), held, around_.name(holder.node),
-                                    narrative_.take_clauses()));
+    return fmt::format("{} went to {}, which {}", held, around_.name(holder.node), narrative_.take_clauses());
+  }
+
+  /// The ends of processes come first, because a live process can finish its work after it has released a partition.
+  Account describe_changes(std::vector<ChangeOfHands> changes) {
+    constexpr size_t kMostToldChanges = 3;
+    std::ranges::stable_sort(changes, {}, [](const ChangeOfHands& each) { return each.end == nullptr; });
+    std::vector<std::string> clauses;
+    for (const ChangeOfHands& each : std::span(changes).first(std::min(changes.size(), kMostToldChanges)))
+      clauses.push_back(holder_clause(each));
+    if (changes.size() > clauses.size())
+      clauses.push_back(fmt::format("they changed hands {} more", quantity(changes.size() - clauses.size(), "time")));
+    narrative_.decide(changes.front().at);
+    narrative_.add_text(fmt::format("Of {}, {}", inputs_name(), fmt::join(clauses, "; ")));
+    narrative_.add_text(fmt::format("The key does not show which change is to blame; {}", outcome()));
+    return narrative_.finish(title("after its inputs changed hands several times"), kNoNode);
+  }
+
+  Account describe_change(const ChangeOfHands& change) {
+    const auto is_held = held_until(change);
+    const size_t held = count_inputs(is_held, is_held);
+    if (held == 0) return describe_new_holder(change);
+    const NodeId holder = culprit(change.last->node);
+    narrative_.add_text(fmt::format("Of {}, {}", inputs_name(), holder_clause(change)));
     const size_t again = count_inputs(is_held, [&](const Delivery& each) { return each.first->at > change.last->at; });
     const std::string share =
         held == 1 ? "It was"
                   : fmt::format("{} of the {} {}", share_text(again, held), held, again > 1 ? "were" : "was");
     narrative_.add_text(fmt::format("{}{} delivered again{}, and {}", share, held == 1 && again == 0 ? " not" : "",
                                     until_result(), outcome()));
-    if (again == 0) return narrative_.finish(title("after its inputs changed hands without a replay"), holder.node);
+    if (again == 0) return narrative_.finish(title("after its inputs changed hands without a replay"), holder);
     return narrative_.finish(title(again < held ? "after its inputs changed hands with only a partial replay"
                                                 : "after its inputs were delivered again"),
-                             holder.node);
+                             holder);
   }
 
   Account describe_new_holder(const ChangeOfHands& change) {
@@ -298,10 +340,11 @@ class ValueAccount {
     const std::string& name = around_.name(delivery.node);
     const bool sent_twice =
         std::ranges::count(paths_.record().faults.ledger, "duplicate", &faults::LedgerEntry::kind) != 0;
+    const std::string holders = culprit(delivery.node) != kNoNode ? name : "several processes";
     if (repeated != nullptr)
       narrative_.add_text(fmt::format("Of {}, {} came more than once, the last to {}", inputs_name(), again, name));
     else
-      narrative_.add_text(fmt::format("The input of {} went to {}, and {}", result_name(), name,
+      narrative_.add_text(fmt::format("The input of {} went to {}, and {}", result_name(), holders,
                                       sent_twice ? "the scenario sends some inputs twice"
                                                  : "the record shows no repeated delivery" + until_result()));
     const JobStep* const late = around_.first_job_step(JobStep::Kind::kLateRecords, {});
@@ -313,7 +356,7 @@ class ValueAccount {
     return narrative_.finish(title(repeated != nullptr ? "after some of its inputs were delivered again"
                                    : sent_twice        ? "after some inputs were sent twice"
                                                        : "although its input was delivered as usual"),
-                             delivery.node);
+                             culprit(delivery.node));
   }
 
   const DamageCase& damage_;

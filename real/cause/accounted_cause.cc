@@ -20,6 +20,18 @@ const Pattern* pattern_of_departure(Departure departure) {
       return nullptr;
     case Departure::kConsumerEnded:
       return &kEarlyAcknowledgement;
+    case Departure::kNeverAcknowledged:
+      return &kRemovedOnDelivery;
+    case Departure::kStrandedAtDeploy:
+      return &kStrandedAtDeploy;
+    case Departure::kLeftInStore:
+      return &kStrandedInStore;
+    case Departure::kUnawaitedWrite:
+      return &kUnawaitedWrite;
+    case Departure::kAbandonedWrite:
+      return &kAbandonedWrite;
+    case Departure::kStuck:
+      return &kStuckProgram;
     case Departure::kUnconfirmedWrite:
       return &kUnconfirmedWrite;
     case Departure::kRedelivered:
@@ -103,7 +115,10 @@ scenarios::FailureCause cause_of_account(const Account& account) {
 
 scenarios::FailureCause cause_with_pattern(const Account& account, scenarios::FailureCause found) {
   // What a service has lost is not the application's mistake, whichever pattern its requests fit.
-  if (found.pattern != kUnknownCause.name && account.service.empty()) {
+  // A reply is not early if a store has the request.
+  const bool is_refuted =
+      !account.service.empty() || (account.departure == Departure::kLeftInStore && found.pattern == kEarlyReply.name);
+  if (found.pattern != kUnknownCause.name && !is_refuted) {
     const std::string facts = further_facts(found, account);
     found.story = facts.empty() ? account.text : fmt::format("{} {}", account.text, facts);
     found.account = account.text;
@@ -116,7 +131,8 @@ scenarios::FailureCause cause_with_pattern(const Account& account, scenarios::Fa
   }
   // The account names one process, which says more than a choice of programs.
   const std::string place = found.title.substr(0, found.title.find(": "));
-  if (account.service.empty() && place != kUnknownCause.title && place.find(" or ") == std::string::npos) {
+  if (account.service.empty() && account.departure != Departure::kStuck && place != found.title &&
+      place.find(" or ") == std::string::npos) {
     cause.title.front() = static_cast<char>(std::tolower(static_cast<unsigned char>(cause.title.front())));
     cause.title = fmt::format("{}: {}", place, cause.title);
   }

@@ -18,7 +18,7 @@ void show_faults(const Calls& calls, Story& story) {
   size_t shown = 0;
   for (const ProcessEvent& event : calls.record().events)
     if (event.kind != kStarted && event.kind != kReady && event.kind != kMarked && event.kind != kInputBegan &&
-        shown++ < kMostShown)
+        event.kind != kFinished && event.at >= Time{} && shown++ < kMostShown)
       story.show(&event);
   shown = 0;
   // A client that closes a connection leaves a fetch unanswered, which is no fault.

@@ -82,7 +82,8 @@ void explain_half_open(const Calls& calls, const std::vector<DamagedResult>& dam
     scenarios::FailureCause& cause = causes[i];
     const bool is_stall = std::ranges::count(cause.checks, "convergence") != 0;
     if (!is_stall && !only_losses) continue;
-    const bool is_unexplained = cause.pattern == kUnknownCause.name || cause.pattern == kUndeliveredAfterRestart.name;
+    const bool is_unexplained = cause.pattern == kUnknownCause.name || cause.pattern == kUndeliveredAfterRestart.name ||
+                                cause.pattern == kStuckProgram.name || cause.pattern == kUnawaitedWrite.name;
     if (!hang || !(is_unexplained || is_stall)) {
       if (cause.pattern == kUnknownCause.name) cause.story += held_by_server;
       continue;

@@ -146,7 +146,8 @@ inline constexpr Pattern kOvertakenRetry{
 inline constexpr Pattern kDualWrite{
     "dual-write", "A request reached only one of two stores",
     "No transaction covers both a database and Kafka. Write the event to an outbox table in the transaction that "
-    "stores the data, and let a relay delete it only after Kafka has acknowledged it."};
+    "stores the data, and let a relay delete it only after Kafka has acknowledged it. The relay must also take the "
+    "rows that a dead process had claimed."};
 inline constexpr Pattern kEarlyReply{
     "early-reply", "A request was acknowledged before its result was stored",
     "Reply only after Kafka has acknowledged the record, and with an error if it has not."};
@@ -155,8 +156,38 @@ inline constexpr Pattern kEarlyReply{
 inline constexpr Pattern kEarlyAcknowledgement{
     "early-ack", "A consumer ended between taking an input and writing its result",
     "Acknowledge a message only after its result is written. Many clients and task queues do so on receipt by default; "
-    "look for a setting such as `acks_late` or `auto_ack`. If yours already acknowledges late, the service may deliver "
-    "the message again only after a timeout: raise `expect.converge_within` beyond that."};
+    "look for a setting such as `acks_late` or `auto_ack`. A claim on a row must expire. If yours already acknowledges "
+    "late, the service may deliver the message again only after a timeout: raise `expect.converge_within` beyond "
+    "that."};
+inline constexpr Pattern kRemovedOnDelivery{
+    kEarlyAcknowledgement.name,
+    "A consumer ended with an input that it had not acknowledged, and that never came again",
+    "Keep an input at its source until its result is written: replace a pop by a move to a list of work in progress, "
+    "turn off `auto_ack`, and let a new process take over what a dead one held. If the service delivers it again only "
+    "after a timeout, raise `expect.converge_within` beyond that."};
+inline constexpr Pattern kStrandedAtDeploy{
+    "stranded-at-deploy", "The version that took over never got an input that the other had not acknowledged",
+    "Let the starting version take over the unfinished work of the other: keep the names of its consumer and queues, "
+    "or claim their pending messages. If a delivery removes the input, as a pop does, keep it until its result is "
+    "written."};
+inline constexpr Pattern kStrandedInStore{
+    "stranded-in-store", "A stored input was never passed on after its process ended",
+    "Let a relay pass on every unfinished row, also one that a dead process had claimed: give each claim an expiry, "
+    "and "
+    "let the recovery select expired claims too. Without a relay, reply only after the last write is confirmed."};
+inline constexpr Pattern kUnawaitedWrite{"unconfirmed-write",
+                                         "A write was lost, and its sender does not wait for a confirmation",
+                                         "Turn on the service's confirmations, such as publisher confirms, and wait "
+                                         "for one before you acknowledge the input "
+                                         "or save its position. If none comes, write again or exit."};
+inline constexpr Pattern kAbandonedWrite{
+    kUnawaitedWrite.name, "A write was not confirmed, and its input was not kept for another attempt",
+    "Retry a failed write, or exit. Acknowledge the input, save its position or remove it from its queue only after "
+    "the write is confirmed; replace a pop by a move to a list of work in progress."};
+inline constexpr Pattern kStuckProgram{
+    "stuck-program", "A program is stuck: it is alive, but never went on after a fault",
+    "After a lost connection or a failed call, reconnect and retry, or exit with an error code so that the process is "
+    "restarted. Look for an error that ends only one loop or thread."};
 inline constexpr Pattern kUnconfirmedWrite{
     kEarlyReply.name, "A request was answered before a service had confirmed its write",
     "Turn on the service's confirmations, such as publisher confirms, and reply only after one has come. Reply with an "
@@ -271,6 +302,7 @@ inline constexpr Pattern kKnownPatterns[] = {kAtLeastOnceSink,
                                              kDroppedAtRebalance,
                                              kDualWrite,
                                              kEarlyAcknowledgement,
+                                             kRemovedOnDelivery,
                                              kEarlyCommit,
                                              kUnfinishedWork,
                                              kEarlyReply,
@@ -312,8 +344,13 @@ inline constexpr Pattern kKnownPatterns[] = {kAtLeastOnceSink,
                                              kStartAtEnd,
                                              kStateLostAtDeploy,
                                              kStatelessUpgrade,
+                                             kStrandedAtDeploy,
+                                             kStrandedInStore,
                                              kStuckAtBadRecord,
+                                             kStuckProgram,
                                              kUncheckpointedState,
+                                             kUnawaitedWrite,
+                                             kAbandonedWrite,
                                              kUndeliveredAfterRestart,
                                              kUnfencedZombie,
                                              kForgetfulZombie,
@@ -327,5 +364,18 @@ inline constexpr Pattern kKnownPatterns[] = {kAtLeastOnceSink,
                                              kUnstableOffsets,
                                              kUnsyncedWrite,
                                              kUnsyncedService};
+
+/// A cause, and a name under which an earlier release reported its failures. Entries of `known_failures` for the former
+/// name still match.
+struct FormerName {
+  std::string_view name;
+  std::string_view former;
+};
+inline constexpr FormerName kFormerNames[] = {{kStrandedAtDeploy.name, kEarlyAcknowledgement.name},
+                                              {kStrandedInStore.name, kEarlyAcknowledgement.name},
+                                              {kStrandedInStore.name, kEarlyReply.name},
+                                              {kStrandedInStore.name, kUnknownCause.name},
+                                              {kStuckProgram.name, kUnknownCause.name},
+                                              {kUnawaitedWrite.name, kUnknownCause.name}};
 
 }  // namespace wavetank::real

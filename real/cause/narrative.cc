@@ -262,6 +262,8 @@ Account Narrative::finish(std::string title, NodeId node, Departure departure) {
     decisive->decisive = true;
     account_.moment = fault_moment(around_.record(), decisive->at);
   }
+  if (!steps.empty()) account_.period = {steps.front().at, decisive->at};
+  if (first_end_ != nullptr) account_.period.to = std::max(account_.period.to, first_end_->at);
   if (restart_ != nullptr)
     account_.moment = "at the job's restart at " + time_text(restart_->at);
   else if (first_end_ != nullptr)

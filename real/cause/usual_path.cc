@@ -9,6 +9,7 @@ namespace {
 
 constexpr size_t kFewestBeforeFault = 5;
 constexpr size_t kLargestSample = 500;
+constexpr Duration kLatestConfirmation = 1_s;
 
 /// If every input is damaged, as under a wrong aggregate of each key, those before the first fault still show the path.
 std::vector<size_t> usual_inputs(const Record& record, const std::string& name, const std::vector<bool>& damaged) {
@@ -43,6 +44,7 @@ struct StepTally {
   std::vector<Duration> after;
   size_t steps = 0;
   size_t answered = 0;
+  size_t followed = 0;  // soon by any message of the server
   bool inferred = false;
 };
 
@@ -58,6 +60,7 @@ UsualPath::UsualPath(const Paths& paths, const std::string& name, const std::vec
       if (tally.times[input]++ == 0) tally.after.push_back(step->at - paths.record().input[input].sent);
       ++tally.steps;
       tally.answered += step->answered != Time::never() ? 1 : 0;
+      tally.followed += step->reply != nullptr && step->reply->at <= step->at + kLatestConfirmation ? 1 : 0;
       tally.inferred = step->is_inferred();
     }
   for (const auto& [key, tally] : tallies) {
@@ -66,7 +69,8 @@ UsualPath::UsualPath(const Paths& paths, const std::string& name, const std::vec
     for (const auto& [input, count] : tally.times) times.push_back(count);
     const auto& [kind, role, place] = key;
     steps_.push_back({kind, role, place, value_at_share(times, 50), value_at_share(tally.after, 50), tally.inferred,
-                      tally.answered * 10 >= tally.steps * 8});
+                      tally.answered * 10 >= tally.steps * 8,
+                      tally.inferred && tally.steps >= kFewestBeforeFault && tally.followed * 4 <= tally.steps});
   }
   std::ranges::stable_sort(steps_, {}, &UsualStep::after);
 }

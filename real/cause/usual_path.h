@@ -20,7 +20,8 @@ struct UsualStep {
   size_t times = 1;     ///< for one input
   Duration after = {};  ///< the sending of the input
   bool inferred = false;
-  bool answered = false;  ///< nearly each of them gets a reply of its own
+  bool answered = false;       ///< nearly each of them gets a reply of its own
+  bool ignores_reply = false;  ///< the server hardly ever sends anything soon after one, so nobody can wait for that
 
   bool matches(const PathStep& step, const Surroundings& around) const {
     return step.kind == kind && step.place == place && around.role(step.node) == role;

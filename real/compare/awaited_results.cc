@@ -8,6 +8,7 @@
 
 #include "real/cause/known_patterns.h"
 #include "real/compare/hops.h"
+#include "real/judge/causes.h"
 #include "real/progress/activity.h"
 #include "real/record/flow.h"
 #include "real/record/operation.h"
@@ -76,9 +77,7 @@ OutputJudgement with_awaited_results(const ApplicationSpec& spec, const Record& 
         witness.replace(at, std::string_view(": lost").size(), ": missing");
     if (std::ranges::any_of(record.header.half_open, is_endless)) continue;
     finding.advice += finding.advice.empty() ? "" : " ";
-    finding.advice +=
-        "The run does not show that the missing results cannot come. If they may come later, as after a queue's "
-        "visibility timeout, raise `expect.converge_within` beyond that time.";
+    finding.advice += kWaitLonger;
   }
   return judgement;
 }

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <tuple>
 
 #include "env/check.h"
@@ -24,7 +25,9 @@ constexpr size_t kMostFollowedInputs = 2'000'000;
 class CauseGroups {
  public:
   /// A group keeps the story of its first result.
-  void add(scenarios::FailureCause cause, std::string_view check, uint64_t results) {
+  void add(scenarios::FailureCause cause, std::string_view check, uint64_t results, bool is_wrong_value = false) {
+    if (!is_wrong_value || cause.pattern != kUnknownCause.name) independent_.insert(cause.title);
+    damage_[cause.title] += results;
     const auto [place, added] =
         places_.try_emplace({cause.pattern, cause.title, cause.node, cause.moment}, all_.size());
     if (added) all_.push_back(std::move(cause));
@@ -33,9 +36,26 @@ class CauseGroups {
     if (std::ranges::count(group.checks, check) == 0) group.checks.emplace_back(check);
   }
 
-  std::vector<scenarios::FailureCause> take() { return std::move(all_); }
+  /// A stall has no results of its own, and ranks by those that it holds back.
+  void add_stall(scenarios::FailureCause cause, uint64_t missing) {
+    for (const scenarios::FailureCause& each : all_) missing -= std::min(missing, each.results);
+    independent_.insert(cause.title);
+    damage_[cause.title] += missing;
+    all_.push_back(std::move(cause));
+  }
+
+  std::vector<scenarios::FailureCause> take_ranked() {
+    std::ranges::stable_sort(all_, std::greater(), [&](const scenarios::FailureCause& each) {
+      const bool is_known = each.pattern != kUnknownCause.name;
+      const bool is_told = is_known || each.title.find(" cause is unknown") == std::string::npos;
+      return std::tuple(is_told, independent_.contains(each.title), damage_.at(each.title), is_known, each.results);
+    });
+    return std::move(all_);
+  }
 
  private:
+  std::map<std::string, uint64_t> damage_;  // by title, because a report merges those groups
+  std::set<std::string> independent_;       // the titles that are not only of unexplained wrong values
   std::map<std::tuple<std::string, std::string, std::string, std::string>, size_t> places_;
   std::vector<scenarios::FailureCause> all_;
 };
@@ -86,11 +106,10 @@ class CauseFinder {
     add_damaged_results();
     if (violates_check(evidence_, run_, scenarios::kReordering)) add_reorderings();
     for (const Finding& finding : run_.findings) add_undescribed(finding);
-    std::vector<scenarios::FailureCause> causes = groups_.take();
     for (const Finding& finding : run_.findings)
       if (finding.invariant == "convergence" && finding.verdict == Verdict::kViolated)
-        causes.push_back(cause_of_stall(finding));
-    return causes;
+        groups_.add_stall(cause_of_stall(finding), evidence_.missing);
+    return groups_.take_ranked();
   }
 
  private:
@@ -100,7 +119,7 @@ class CauseFinder {
       return evidence_.patterns ? cause_with_pattern(account, std::move(found)) : cause_of_account(account);
     if (found.pattern != kUnknownCause.name) return found;
     const auto [known, added] = untraced_.try_emplace(untraced);
-    if (added) known->second = untraced_cause(calls_, untraced);
+    if (added) known->second = untraced_cause(calls_, accounts_.with_facts(untraced));
     scenarios::FailureCause cause = known->second;
     cause.title = found.title;
     return cause;
@@ -121,7 +140,8 @@ class CauseFinder {
       const Account account = examined ? accounts_.of(result, carriers_in(Trail(batches, result))) : Account();
       const char* const untraced = examined ? "The record does not show the path of the input of these results."
                                             : "The run has too many damaged results to examine each.";
-      groups_.add(combined(account, std::move(found[i]), untraced), result.check, 1);
+      groups_.add(combined(account, std::move(found[i]), untraced), result.check, 1,
+                  result.kind == DamagedResult::Kind::kWrong || result.kind == DamagedResult::Kind::kTooLow);
     }
   }
 
@@ -201,10 +221,21 @@ std::vector<scenarios::FailureCause> causes_of(const FailureEvidence& evidence, 
     if (run.real) name_library_settings(run.real->clients, cause);
     cause.first_error = first_error_since(calls.record(), start_of_faults_behind(cause, calls.record()), cause.node);
   }
-  std::ranges::stable_sort(causes, std::greater(), [](const scenarios::FailureCause& each) {
-    return std::tuple(each.pattern != kUnknownCause.name, each.title != kUnknownCause.title, each.results);
-  });
   return causes;
+}
+
+void withdraw_advice_to_wait(const std::vector<scenarios::FailureCause>& causes, std::vector<Finding>& findings) {
+  for (Finding& finding : findings) {
+    const size_t at = finding.advice.find(kWaitLonger);
+    const auto first = std::ranges::find_if(causes, [&](const scenarios::FailureCause& each) {
+      return std::ranges::count(each.checks, finding.invariant) != 0;
+    });
+    // The timeout or the keepalive of a dead connection may indeed end its wait later.
+    if (at == std::string::npos || first == causes.end() || first->pattern == kUnknownCause.name ||
+        first->pattern == kHalfOpenConnection.name)
+      continue;
+    finding.advice.erase(at - std::min<size_t>(at, 1), kWaitLonger.size() + std::min<size_t>(at, 1));
+  }
 }
 
 }  // namespace wavetank::real

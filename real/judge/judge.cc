@@ -292,11 +292,12 @@ scenarios::RunResult judge(const OutputJudge& experiment, const Record& record, 
   review.describe(record, run);
   if (!header.digest.empty()) note_virtual_time(scenario, record, run);
   conclude_with_controls(header.controls, run);
-  run.real->causes =
-      causes_of({experiment, calls, output.results, data->damage, data->checks, obstacle, patterns}, run);
+  run.real->causes = causes_of(
+      {experiment, calls, output.results, data->damage, data->checks, obstacle, patterns, output.missing}, run);
   if (patterns) explain_half_open(calls, output.damaged, run.real->causes);
   explain_bad_records(calls, output.damaged, run.real->causes);
   experiment.explain_versions(calls, run);
+  withdraw_advice_to_wait(run.real->causes, run.findings);
   if (!run.real->causes.empty()) run.real->cause = run.real->causes.front();
   return run;
 }

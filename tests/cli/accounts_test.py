@@ -13,12 +13,16 @@ import tempfile
 import unittest
 from pathlib import Path
 
+import written_traffic as written
+
 BINARY = os.path.abspath(sys.argv[1])
 RECORDS = Path(__file__).resolve().parents[1] / "real/records"
 JUDGED_BY_QUERY = {"skipped-on-replay", "stale-state"}
 FAILURES = ["duplicated", "flink-1.20", "late-rebalance", "lost", "overwritten-offset", "pipeline", "stalled"] + [
     f"{path.parent.name}/{name}" for path in sorted(RECORDS.glob("*/*.gz"))
     if (name := path.name.removesuffix(".record.jsonl.gz")) not in JUDGED_BY_QUERY]
+WITH_IDS = ["accounts/early-ack", "accounts/unsynced-service", "accounts/replication", "example-rabbitmq",
+            "example-pulsar", "example-zookeeper"]
 MS = 1_000_000
 # In accounts/early-ack: the nodes, and the index of the input that tasks-1 had when it was killed at 4 s.
 API, TASKS, RABBIT, LOST = 0, 1, 2, 22
@@ -40,9 +44,11 @@ def insert(entries, kind, part):
 
 
 def report(path, *options):
+    """The exit code, the causes, and the advice of the findings."""
     done = subprocess.run([BINARY, "report", path, "--format", "json", "--fail-on-verdict", *options], text=True,
                           capture_output=True, check=False)
-    return done.returncode, json.loads(done.stdout)["runs"][0]["real"]["causes"]
+    run = json.loads(done.stdout)["runs"][0]
+    return done.returncode, run["real"]["causes"], "".join(each.get("advice", "") for each in run["findings"])
 
 
 @functools.cache
@@ -74,7 +80,42 @@ def undelivered(confirms):
     return entries
 
 
+def without_ids(entries, is_hidden=lambda message: True):
+    return [{"exchange": each["exchange"] | {"inputs": []}} if "exchange" in each and is_hidden(each["exchange"])
+            else each for each in entries]
+
+
+def accepting(*entries):
+    return "known_failures:" + "".join(f"\n  k{i}: {{{each}, reason: Ticket 7.}}" for i, each in enumerate(entries))
+
+
 class LawsTest(unittest.TestCase):
+    def test_without_some_or_all_ids_an_account_may_be_vaguer_but_claims_nothing_else(self):
+        records = {name: entries_of(name) for name in WITH_IDS} | {
+            run.__name__: run().entries() for run in (
+                written.never_reconnects, written.stops_writing, written.gets_no_more_work, written.writes_unconfirmed,
+                written.outlives_its_writes, written.skips_failed_writes, written.pops, written.leaves_a_claim)}
+        for name, entries in records.items():
+            code, causes, _ = judged(entries)
+            servers = {each["server"] for each in parts(entries, "exchange") if each["inputs"]}
+            for hidden in {frozenset(servers), *(frozenset({server}) for server in servers)}:
+                with self.subTest(name, hidden=set(hidden)):
+                    vague_code, vague, _ = judged(without_ids(entries, lambda each, at=hidden: each["server"] in at))
+                    self.assertEqual((vague_code, sum(each["results"] for each in vague)),
+                                     (code, sum(each["results"] for each in causes)))
+                    for member, nothing in ("pattern", "unknown"), ("node", ""), ("service", ""):
+                        self.assertLessEqual({each[member] for each in vague},
+                                             {each[member] for each in causes} | {nothing}, vague[0]["story"])
+                    for claim in "never reached", "never acknowledged", "No write of it", "never waits":
+                        if any(claim in each["story"] for each in vague):
+                            self.assertIn(claim, " ".join(each["story"] for each in causes))
+
+    def test_an_account_begins_with_what_a_fault_hit(self):
+        for name in FAILURES:
+            with self.subTest(name):
+                self.assertRegex(accounts_of(name)[0]["account"],
+                                 r"^(The fault `\w+` hit |\S+-\d+ (was (killed|down|paused)|got SIG|lost power|answered))")
+
     def test_every_stored_failure_has_an_account_with_a_title_and_one_decisive_step(self):
         for name in FAILURES:
             for cause in accounts_of(name):
@@ -154,6 +195,63 @@ class AccountsTest(unittest.TestCase):
                               check=False)
         self.assertEqual(done.returncode, 2)
         self.assertIn("needs one run record", done.stderr)
+
+
+class StuckTest(unittest.TestCase):
+    def test_a_program_that_never_returns_to_a_server_is_stuck_with_and_without_ids(self):
+        for entries, expected in (
+                (written.never_reconnects().entries(),
+                 r"^queue-1 was down from 2.100 s to 3.100 s. worker-1 is alive, but lost its connection at 2.100 s "
+                 r"and has sent nothing to queue since.* Every later result is missing from rows"),
+                (written.stops_writing().entries(), "has sent nothing to db since.* still sent messages to queue"),
+                (entries_of("accounts/replication"), r"has sent nothing to hook since its call at 2\.0")):
+            for record in entries, without_ids(entries):
+                _, (cause,), advice = judged(record)
+                self.assertEqual((cause["pattern"], cause["node"], advice), ("stuck-program", "worker-1", ""))
+                self.assertRegex(cause["account"], expected)
+                self.assertRegex(cause["cure"], "reconnect.* or exit")
+
+    def test_a_program_that_gets_no_work_is_silent_but_not_stuck(self):
+        _, (cause,), advice = judged(written.gets_no_more_work().entries())
+        self.assertEqual((cause["pattern"], cause["node"]), ("unknown", ""))
+        self.assertIn("worker-1 is alive, but has sent nothing to db since 2.011 s", cause["account"])
+        self.assertIn("converge_within", advice)
+
+
+class MistakesTest(unittest.TestCase):
+    def test_one_mistake_has_one_cause_whose_cure_fits(self):
+        for run, results, pattern, cure in (
+                (written.writes_unconfirmed(), 25, "unconfirmed-write", "publisher confirms"),
+                (written.outlives_its_writes(), 2, "unconfirmed-write", "publisher confirms"),
+                (written.skips_failed_writes(), 5, "unconfirmed-write", "Retry a failed write"),
+                (written.pops(), 1, "early-ack", "replace a pop"),
+                (written.pops(deploy=True), 1, "stranded-at-deploy", "take over the unfinished work"),
+                (written.leaves_a_claim(), 1, "stranded-in-store", "give each claim an expiry")):
+            with self.subTest(cure):
+                _, (cause,), advice = judged(run.entries())
+                self.assertEqual((cause["results"], cause["pattern"], cause["node"], advice),
+                                 (results, pattern, "worker-1", ""))
+                self.assertIn(cure, cause["cure"])
+
+    def test_an_entry_for_the_former_name_of_a_cause_still_matches(self):
+        by_check = [f"check: at-least-once, fault: {fault}" for fault in ("F1 drop", "F2 kill")]
+        for run, entries, code in (
+                (written.writes_unconfirmed(), ["cause: unconfirmed-write, fault: drop"], 0),
+                (written.writes_unconfirmed(), by_check, 0),
+                (written.writes_unconfirmed(), by_check[:1], 1),
+                (written.never_reconnects(), ["check: at-least-once, fault: F1 kill"], 0),
+                (written.never_reconnects(), ["cause: early-ack, fault: kill"], 1),
+                (written.pops(deploy=True), ["cause: early-ack, fault: kill"], 0),
+                (written.pops(), ["cause: stranded-at-deploy, fault: kill"], 1)):
+            with self.subTest(entries):
+                self.assertEqual(judged(run.entries(accepting(*entries)))[0], code)
+
+    def test_a_shared_key_blames_nobody_and_the_kill_comes_first(self):
+        (cause,) = accounts_of("accounts/shared-key")
+        self.assertEqual(cause["node"], "")
+        self.assertRegex(cause["account"], r"^worker-2 was killed at 3\.\d+ s, and ended with \d+ of its \d+ inputs "
+                                           r"acknowledged.* worker-2, which .* was killed.* worker-1, which .* released")
+        self.assertEqual([step["text"] for step in cause["steps"] if step["decisive"]], ["is killed"])
 
 
 class ServiceTest(unittest.TestCase):

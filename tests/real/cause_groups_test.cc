@@ -49,7 +49,7 @@ TEST(CauseGroups, what_is_unproven_or_only_counted_is_unknown_and_a_stall_has_it
   ScriptedGroup run(6);
   run.fetch(0, 6).fail_to_write(0, 1).write(1, 2).write(5, 6).commit(6);
   EXPECT_EQ(groups_of(run, 2, Obstacle{"it is stuck", 1}),
-            (GroupLines{"1 ignored-send-failure by worker-1 [at-least-once]", "3 unknown by worker-1 [at-least-once]",
+            (GroupLines{"3 unknown by worker-1 [at-least-once]", "1 ignored-send-failure by worker-1 [at-least-once]",
                         "2 unknown by  [at-least-once]", "0 unknown by worker-2 [convergence]"}));
 }
 

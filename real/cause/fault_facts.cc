@@ -1,0 +1,157 @@
+// The ledger names the nodes that a fault chose, or the link as the scenario wrote it: "workers -> db".
+#include "real/cause/fault_facts.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "env/counted.h"
+#include "env/text.h"
+#include "real/cause/narrative.h"
+#include "real/cause/story.h"
+
+namespace wavetank::real {
+namespace {
+
+constexpr size_t kMostOpeningFacts = 3;
+/// The ledger and the events of the processes take their times separately.
+constexpr Duration kLedgerTolerance = 50_ms;
+
+std::vector<std::string> targets_of(const faults::LedgerEntry& fault) {
+  std::string what = fault.what;
+  std::ranges::replace(what, ',', ' ');
+  return words_of(what);
+}
+
+bool is_target(const faults::LedgerEntry& fault, const RecordedNode& node) {
+  return std::ranges::any_of(targets_of(fault), [&](const std::string& word) {
+    return word == node.name || word == node.role || word == node.role + "s" || word == "all";
+  });
+}
+
+/// A link or a partition with two sides must have an end on each.
+bool is_on_link(const faults::LedgerEntry& fault, const RecordedNode& client, const RecordedNode& server) {
+  constexpr std::string_view kKinds[] = {
+      "partition", "reset_connections", "forget_connections", "drop", "reject", "hold", "delay", "clog"};
+  if (fault.touched == 0 || std::ranges::count(kKinds, fault.kind) == 0) return false;
+  const bool has_two_sides =
+      fault.what.find_first_of(">|") != std::string::npos && std::ranges::count(targets_of(fault), "rest") == 0;
+  return has_two_sides ? is_target(fault, client) && is_target(fault, server)
+                       : is_target(fault, client) || is_target(fault, server);
+}
+
+Time effect_of(const faults::LedgerEntry& fault) {
+  return fault.first_effect != Time::never() ? fault.first_effect : fault.start;
+}
+
+/// A server that has started again may refuse its clients until it is ready.
+Time end_of_outage(const Record& record, const Downtime& down) {
+  if (down.is_pause() || down.ended == nullptr) return down.until();
+  for (const ProcessEvent* event = down.ended + 1; event != record.events.data() + record.events.size(); ++event)
+    if (event->node == down.began->node) return event->kind == ProcessEvent::Kind::kReady ? event->at : down.until();
+  return down.until();
+}
+
+}  // namespace
+
+std::optional<LinkDisruption> disruption_of(const Surroundings& around, NodeId client, NodeId server, TimeSpan period) {
+  std::optional<LinkDisruption> first;
+  const auto consider = [&](const LinkDisruption& each) {
+    const bool overlaps = each.period.from <= period.to && each.period.to >= period.from;
+    if (overlaps && (!first || each.period.from < first->period.from)) first = each;
+  };
+  for (const Downtime& down : around.downtimes())
+    if (around.role(down.began->node) == around.role(server) || (down.began->node == client && down.is_pause()))
+      consider({{down.began->at, end_of_outage(around.record(), down)}, &down});
+  const std::vector<RecordedNode>& nodes = around.record().header.nodes;
+  for (const faults::LedgerEntry& fault : around.record().faults.ledger)
+    if (fault.started && is_on_link(fault, nodes[client], nodes[server]))
+      consider({{fault.start, fault.ended ? fault.end + kLedgerTolerance : Time::never()}});
+  return first;
+}
+
+/// A mistake can precede the fault that makes it matter, as a commit precedes a kill, but then its account has both.
+std::vector<const faults::LedgerEntry*> FaultFacts::faults_in(TimeSpan period) const {
+  std::vector<const faults::LedgerEntry*> all;
+  for (const faults::LedgerEntry& fault : paths_.record().faults.ledger)
+    if (fault.started && fault.touched > 0) all.push_back(&fault);
+  std::ranges::stable_sort(all, {}, [](const faults::LedgerEntry* each) { return each->start; });
+  std::vector<const faults::LedgerEntry*> found;
+  const faults::LedgerEntry* nearest = all.empty() ? nullptr : all.front();
+  for (const faults::LedgerEntry* fault : all) {
+    if (fault->start - kLedgerTolerance > period.to) break;
+    nearest = fault;
+    if (fault->end >= period.from) found.push_back(fault);
+  }
+  if (found.empty() && nearest != nullptr) found.push_back(nearest);
+  return found;
+}
+
+/// Only a parsed acknowledgement or the reply to a caller is certain.
+std::string FaultFacts::acknowledged_by(Incarnation process) const {
+  size_t received = 0;
+  size_t acknowledged = 0;
+  for (size_t input = 0; input < paths_.record().input.size() && !around_.runs_job(); ++input) {
+    const auto takes = [&](InputStep::Kind kind) {
+      return std::ranges::any_of(paths_.of(input), [&](const PathStep* step) {
+        return step->kind == kind && step->by == process && !step->is_inferred() &&
+               step->outcome == InputStep::Outcome::kOk && step->may_have_effect();
+      });
+    };
+    if (!takes(InputStep::Kind::kDeliver)) continue;
+    ++received;
+    acknowledged += takes(InputStep::Kind::kAcknowledge) ? 1 : 0;
+  }
+  if (received == 0) return {};
+  return fmt::format(", and ended with {} of its {} acknowledged", acknowledged, quantity(received, "input"));
+}
+
+FaultFacts::Fact FaultFacts::fact_of(const Downtime& down) const {
+  const ProcessEvent& began = *down.began;
+  Narrative narrative(paths_, "");
+  if (around_.is_program(began.node) && !down.is_pause())
+    return {narrative.node_did(began) + acknowledged_by(around_.process_at(began.node, began.at))};
+  if (around_.loss_at(began) != nullptr)
+    return {fmt::format("{} lost power at {}", around_.name(began.node), time_text(began.at))};
+  const std::string clause = narrative.downtime(down);
+  return {clause, clause};
+}
+
+std::vector<FaultFacts::Fact> FaultFacts::facts_of(const faults::LedgerEntry& fault) const {
+  const std::vector<RecordedNode>& nodes = paths_.record().header.nodes;
+  const bool names_nodes = std::ranges::any_of(nodes, [&](const RecordedNode& each) { return is_target(fault, each); });
+  const bool stops_nodes = fault.what.find_first_of(">|") == std::string::npos;
+  std::vector<Fact> facts;
+  for (const Downtime& down : around_.downtimes()) {
+    const ProcessEvent& began = *down.began;
+    if (stops_nodes && began.kind != ProcessEvent::Kind::kExited && began.at >= fault.start - kLedgerTolerance &&
+        began.at - kLedgerTolerance <= fault.end && (!names_nodes || is_target(fault, nodes[began.node])))
+      facts.push_back(fact_of(down));
+  }
+  if (!facts.empty() || !names_nodes) return facts;
+  const Time from = effect_of(fault);
+  const std::string when = !fault.ended ? fmt::format("from {} on", time_text(from))
+                           : fault.end <= from + kLedgerTolerance
+                               ? "at " + time_text(from)
+                               : fmt::format("from {} to {}", time_text(from), time_text(fault.end));
+  return {{fmt::format("The fault `{}` hit `{}` {}", fault.kind, fault.what, when)}};
+}
+
+std::string FaultFacts::before(std::string text, TimeSpan period) const {
+  std::vector<std::string> sentences;
+  for (const faults::LedgerEntry* fault : faults_in(period)) {
+    const auto [known, added] = facts_.try_emplace(fault);
+    if (added) known->second = facts_of(*fault);
+    for (const Fact& fact : known->second) {
+      if (sentences.size() == kMostOpeningFacts || std::ranges::count(sentences, fact.sentence) != 0) continue;
+      sentences.push_back(fact.sentence);
+      if (const size_t at = text.find(fact.clause); !fact.clause.empty() && at != std::string::npos)
+        text.replace(at, fact.clause.size(), fact.clause.substr(0, fact.clause.rfind(" from ")) + " then");
+    }
+  }
+  std::string opening;
+  for (const std::string& sentence : sentences) opening += sentence + ". ";
+  return opening + text;
+}
+
+}  // namespace wavetank::real

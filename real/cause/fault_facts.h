@@ -1,0 +1,46 @@
+// What the faults of a run hit. These facts need no id, so every account begins with them.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "real/cause/paths.h"
+
+namespace wavetank::real {
+
+/// A time in which a client could not rely on a server.
+struct LinkDisruption {
+  TimeSpan period;
+  const Downtime* downtime = nullptr;  ///< of the server, or a pause of the client; null: a fault hit their link
+};
+
+/// The first that overlaps `period`, and nothing if the record shows none. Any member of the server's role counts.
+std::optional<LinkDisruption> disruption_of(const Surroundings& around, NodeId client, NodeId server, TimeSpan period);
+
+class FaultFacts {
+ public:
+  /// `paths` must outlive it.
+  explicit FaultFacts(const Paths& paths) : paths_(paths) {}
+
+  /// `text` behind a sentence on each fault that was under way in `period`, or else on the nearest one.
+  std::string before(std::string text, TimeSpan period) const;
+
+ private:
+  struct Fact {
+    std::string sentence;
+    std::string clause = {};  ///< by which an account tells the same outage; "": it has none
+  };
+
+  std::vector<const faults::LedgerEntry*> faults_in(TimeSpan period) const;
+  std::vector<Fact> facts_of(const faults::LedgerEntry& fault) const;
+  Fact fact_of(const Downtime& down) const;
+  std::string acknowledged_by(Incarnation process) const;
+
+  const Paths& paths_;
+  const Surroundings& around_ = paths_.around();
+  mutable std::map<const faults::LedgerEntry*, std::vector<Fact>> facts_;
+};
+
+}  // namespace wavetank::real
