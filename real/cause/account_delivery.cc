@@ -55,8 +55,13 @@ class UndeliveredAccount {
       return narrative_.finish("A request was answered before a service had confirmed its write",
                                writer->process().node, Departure::kUnconfirmedWrite);
     }
-    return narrative_.finish(next_ != nullptr ? "An input was skipped" : "An input was never delivered",
-                             next_ != nullptr ? next_->node : kNoNode);
+    // Only an offset proves that the source had the input, and that its consumer has passed over it.
+    Account account = narrative_.finish(next_ != nullptr ? "An input was skipped" : "An input was never delivered",
+                                        next_ != nullptr && !usual_.inferred ? next_->node : kNoNode);
+    const Time sent = paths_.record().input[input_].sent;
+    account.period =
+        account.steps.empty() ? TimeSpan{sent, sent} : TimeSpan{std::min(account.period.from, sent), account.period.to};
+    return account;
   }
 
  private:

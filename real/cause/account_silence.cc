@@ -49,7 +49,8 @@ Account account_of_stuck_program(const Accounts& accounts, const SilentLink& sil
   const LinkDisruption disruption = silence.disruption.value_or(LinkDisruption{{silence.last->at, silence.last->at}});
   const NodeId node = silence.process.node;
   Narrative narrative(paths, "");
-  if (request.at >= Time{}) narrative.show(request, request.api == kServiceApi ? "its last message" : request.api);
+  if (request.at >= Time{})
+    narrative.show(request, request.api == kServiceApi ? "its last message there" : request.api);
   if (disruption.downtime != nullptr)
     narrative.downtime(*disruption.downtime);
   else

@@ -2,6 +2,7 @@
 #include "real/cause/fault_facts.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 
@@ -29,15 +30,33 @@ bool is_target(const faults::LedgerEntry& fault, const RecordedNode& node) {
   });
 }
 
-/// A link or a partition with two sides must have an end on each.
-bool is_on_link(const faults::LedgerEntry& fault, const RecordedNode& client, const RecordedNode& server) {
+bool hits_links(const faults::LedgerEntry& fault) {
   constexpr std::string_view kKinds[] = {
       "partition", "reset_connections", "forget_connections", "drop", "reject", "hold", "delay", "clog"};
-  if (fault.touched == 0 || std::ranges::count(kKinds, fault.kind) == 0) return false;
-  const bool has_two_sides =
-      fault.what.find_first_of(">|") != std::string::npos && std::ranges::count(targets_of(fault), "rest") == 0;
-  return has_two_sides ? is_target(fault, client) && is_target(fault, server)
-                       : is_target(fault, client) || is_target(fault, server);
+  return fault.touched > 0 && std::ranges::count(kKinds, fault.kind) != 0;
+}
+
+/// A link or a partition with two sides must have an end on each. `here` and `rest` can be any node.
+bool is_on_link(const faults::LedgerEntry& fault, const RecordedNode& client, const RecordedNode& server) {
+  if (!hits_links(fault)) return false;
+  const std::vector<std::string> targets = targets_of(fault);
+  const auto open_sides = std::ranges::count(targets, "here") + std::ranges::count(targets, "rest");
+  const int sides = fault.what.find_first_of(">|") != std::string::npos ? 2 : 1;
+  return (is_target(fault, client) ? 1 : 0) + (is_target(fault, server) ? 1 : 0) + open_sides >= sides;
+}
+
+/// "the link from workers to db" for "workers -> db".
+std::string targets_text(const faults::LedgerEntry& fault) {
+  std::vector<std::string> words = words_of(fault.what);
+  std::ranges::replace(words, std::string("here"), std::string("one node"));
+  const char* lead = "";
+  for (std::string& word : words) {
+    if (word != "->" && word != "<->" && word != "|") continue;
+    lead = word == "->" ? "the link from " : "the link between ";
+    word = word == "->" ? "to" : "and";
+  }
+  if (*lead == 0 && hits_links(fault)) lead = "the links of ";
+  return fmt::format("{}{}{}", lead, fmt::join(words, " "), fault.what == "all" ? " nodes" : "");
 }
 
 Time effect_of(const faults::LedgerEntry& fault) {
@@ -109,32 +128,33 @@ std::string FaultFacts::acknowledged_by(Incarnation process) const {
 FaultFacts::Fact FaultFacts::fact_of(const Downtime& down) const {
   const ProcessEvent& began = *down.began;
   Narrative narrative(paths_, "");
-  if (around_.is_program(began.node) && !down.is_pause())
-    return {narrative.node_did(began) + acknowledged_by(around_.process_at(began.node, began.at))};
+  if (around_.is_program(began.node) && !down.is_pause()) {
+    const std::string end = narrative.node_did(began);
+    return {end + acknowledged_by(around_.process_at(began.node, began.at)), end, end.substr(0, end.rfind(" at "))};
+  }
   if (around_.loss_at(began) != nullptr)
     return {fmt::format("{} lost power at {}", around_.name(began.node), time_text(began.at))};
   const std::string clause = narrative.downtime(down);
-  return {clause, clause};
+  return {clause, clause, clause.substr(0, clause.rfind(" from ")) + " then"};
 }
 
 std::vector<FaultFacts::Fact> FaultFacts::facts_of(const faults::LedgerEntry& fault) const {
   const std::vector<RecordedNode>& nodes = paths_.record().header.nodes;
   const bool names_nodes = std::ranges::any_of(nodes, [&](const RecordedNode& each) { return is_target(fault, each); });
-  const bool stops_nodes = fault.what.find_first_of(">|") == std::string::npos;
   std::vector<Fact> facts;
   for (const Downtime& down : around_.downtimes()) {
     const ProcessEvent& began = *down.began;
-    if (stops_nodes && began.kind != ProcessEvent::Kind::kExited && began.at >= fault.start - kLedgerTolerance &&
+    if (!hits_links(fault) && began.kind != ProcessEvent::Kind::kExited && began.at >= fault.start - kLedgerTolerance &&
         began.at - kLedgerTolerance <= fault.end && (!names_nodes || is_target(fault, nodes[began.node])))
       facts.push_back(fact_of(down));
   }
-  if (!facts.empty() || !names_nodes) return facts;
+  if (!facts.empty() || (!names_nodes && !hits_links(fault))) return facts;
   const Time from = effect_of(fault);
-  const std::string when = !fault.ended ? fmt::format("from {} on", time_text(from))
+  const std::string when = !fault.ended ? fmt::format("From {} on", time_text(from))
                            : fault.end <= from + kLedgerTolerance
-                               ? "at " + time_text(from)
-                               : fmt::format("from {} to {}", time_text(from), time_text(fault.end));
-  return {{fmt::format("The fault `{}` hit `{}` {}", fault.kind, fault.what, when)}};
+                               ? "At " + time_text(from)
+                               : fmt::format("From {} to {}", time_text(from), time_text(fault.end));
+  return {{fmt::format("{}, the fault `{}` hit {}", when, fault.kind, targets_text(fault))}};
 }
 
 std::string FaultFacts::before(std::string text, TimeSpan period) const {
@@ -146,7 +166,7 @@ std::string FaultFacts::before(std::string text, TimeSpan period) const {
       if (sentences.size() == kMostOpeningFacts || std::ranges::count(sentences, fact.sentence) != 0) continue;
       sentences.push_back(fact.sentence);
       if (const size_t at = text.find(fact.clause); !fact.clause.empty() && at != std::string::npos)
-        text.replace(at, fact.clause.size(), fact.clause.substr(0, fact.clause.rfind(" from ")) + " then");
+        text.replace(at, fact.clause.size(), fact.timeless);
     }
   }
   std::string opening;

@@ -30,7 +30,8 @@ class FaultFacts {
  private:
   struct Fact {
     std::string sentence;
-    std::string clause = {};  ///< by which an account tells the same outage; "": it has none
+    std::string clause = {};    ///< by which an account tells the same event; "": it has none
+    std::string timeless = {};  ///< that clause without its time
   };
 
   std::vector<const faults::LedgerEntry*> faults_in(TimeSpan period) const;

@@ -182,8 +182,8 @@ inline constexpr Pattern kUnawaitedWrite{"unconfirmed-write",
                                          "or save its position. If none comes, write again or exit."};
 inline constexpr Pattern kAbandonedWrite{
     kUnawaitedWrite.name, "A write was not confirmed, and its input was not kept for another attempt",
-    "Retry a failed write, or exit. Acknowledge the input, save its position or remove it from its queue only after "
-    "the write is confirmed; replace a pop by a move to a list of work in progress."};
+    "Keep an input at its source until the write is confirmed: acknowledge it or save its position only then, and "
+    "replace a pop by a move to a list of work in progress. Retry a failed write, and never go on to the next input."};
 inline constexpr Pattern kStuckProgram{
     "stuck-program", "A program is stuck: it is alive, but never went on after a fault",
     "After a lost connection or a failed call, reconnect and retry, or exit with an error code so that the process is "

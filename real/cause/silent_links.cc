@@ -65,7 +65,8 @@ class LinkReview {
     std::set<std::string_view> hit_programs;
     for (const auto& entry : links_) {
       const Exchange& last = *entry.second.last;
-      const bool is_silent = std::ranges::count(all, &last, &SilentLink::last) != 0;
+      const auto never_returned = [&](const SilentLink& each) { return each.last == &last && each.disruption; };
+      const bool is_silent = std::ranges::any_of(all, never_returned);
       const bool was_hit = disruption_of(around_, last.client, last.server, period).has_value();
       const bool is_own = around_.role(last.client) == program;
       // It may have returned to a source that no longer delivers, or depend on another program that is stuck.

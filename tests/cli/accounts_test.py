@@ -104,8 +104,11 @@ class LawsTest(unittest.TestCase):
                     self.assertEqual((vague_code, sum(each["results"] for each in vague)),
                                      (code, sum(each["results"] for each in causes)))
                     for member, nothing in ("pattern", "unknown"), ("node", ""), ("service", ""):
-                        self.assertLessEqual({each[member] for each in vague},
-                                             {each[member] for each in causes} | {nothing}, vague[0]["story"])
+                        named = {each[member] for each in causes}
+                        # It is a special case of both: the reply and the read precede the write.
+                        wider = {"early-reply", "early-ack"} if "stranded-in-store" in named else set()
+                        self.assertLessEqual({each[member] for each in vague}, named | wider | {nothing},
+                                             vague[0]["story"])
                     for claim in "never reached", "never acknowledged", "No write of it", "never waits":
                         if any(claim in each["story"] for each in vague):
                             self.assertIn(claim, " ".join(each["story"] for each in causes))
@@ -114,7 +117,7 @@ class LawsTest(unittest.TestCase):
         for name in FAILURES:
             with self.subTest(name):
                 self.assertRegex(accounts_of(name)[0]["account"],
-                                 r"^(The fault `\w+` hit |\S+-\d+ (was (killed|down|paused)|got SIG|lost power|answered))")
+                                 r"^(.{5,30}, the fault `\w+` hit |\S+-\d+ (was (killed|down|paused)|got SIG|lost power|answered))")
 
     def test_every_stored_failure_has_an_account_with_a_title_and_one_decisive_step(self):
         for name in FAILURES:
@@ -223,7 +226,7 @@ class MistakesTest(unittest.TestCase):
         for run, results, pattern, cure in (
                 (written.writes_unconfirmed(), 25, "unconfirmed-write", "publisher confirms"),
                 (written.outlives_its_writes(), 2, "unconfirmed-write", "publisher confirms"),
-                (written.skips_failed_writes(), 5, "unconfirmed-write", "Retry a failed write"),
+                (written.skips_failed_writes(), 5, "unconfirmed-write", "until the write is confirmed"),
                 (written.pops(), 1, "early-ack", "replace a pop"),
                 (written.pops(deploy=True), 1, "stranded-at-deploy", "take over the unfinished work"),
                 (written.leaves_a_claim(), 1, "stranded-in-store", "give each claim an expiry")):
