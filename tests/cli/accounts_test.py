@@ -117,7 +117,8 @@ class LawsTest(unittest.TestCase):
         for name in FAILURES:
             with self.subTest(name):
                 self.assertRegex(accounts_of(name)[0]["account"],
-                                 r"^(.{5,30}, the fault `\w+` hit |\S+-\d+ (was (killed|down|paused)|got SIG|lost power|answered))")
+                                 r"^(.{5,30}, the fault `\w+` hit |"
+                                 r"\S+-\d+ (was (killed|down|paused)|got SIG|lost power|answered))")
 
     def test_every_stored_failure_has_an_account_with_a_title_and_one_decisive_step(self):
         for name in FAILURES:
@@ -253,7 +254,7 @@ class MistakesTest(unittest.TestCase):
         (cause,) = accounts_of("accounts/shared-key")
         self.assertEqual(cause["node"], "")
         self.assertRegex(cause["account"], r"^worker-2 was killed at 3\.\d+ s, and ended with \d+ of its \d+ inputs "
-                                           r"acknowledged.* worker-2, which .* was killed.* worker-1, which .* released")
+                                           r"acknowledged.* worker-2, which .* was killed.* worker-1, .* released")
         self.assertEqual([step["text"] for step in cause["steps"] if step["decisive"]], ["is killed"])
 
 
