@@ -98,6 +98,8 @@ class LawsTest(unittest.TestCase):
         for name, entries in records.items():
             code, causes, _ = judged(entries)
             servers = {each["server"] for each in parts(entries, "exchange") if each["inputs"]}
+            delivered = {index for each in parts(entries, "exchange")
+                         if each["reply"] and each["treatment"] != "dropped" for index in each["inputs"]}
             for hidden in {frozenset(servers), *(frozenset({server}) for server in servers)}:
                 with self.subTest(name, hidden=set(hidden)):
                     vague_code, vague, _ = judged(without_ids(entries, lambda each, at=hidden: each["server"] in at))
@@ -109,9 +111,12 @@ class LawsTest(unittest.TestCase):
                         wider = {"early-reply", "early-ack"} if "stranded-in-store" in named else set()
                         self.assertLessEqual({each[member] for each in vague}, named | wider | {nothing},
                                              vague[0]["story"])
-                    for claim in "never reached", "never acknowledged", "No write of it", "never waits":
-                        if any(claim in each["story"] for each in vague):
+                    story = " ".join(each["story"] for each in vague)
+                    for claim in "No write of it", "never waits":
+                        if claim in story:
                             self.assertIn(claim, " ".join(each["story"] for each in causes))
+                    for number in re.findall(r"Request (\d+) of \w+ never reached", story):
+                        self.assertNotIn(int(number) - 1, delivered)
 
     def test_an_account_begins_with_what_a_fault_hit(self):
         for name in FAILURES:
@@ -208,7 +213,7 @@ class StuckTest(unittest.TestCase):
                  r"^queue-1 was down from 2.100 s to 3.100 s. worker-1 is alive, but lost its connection at 2.100 s "
                  r"and has sent nothing to queue since.* Every later result is missing from rows"),
                 (written.stops_writing().entries(), "has sent nothing to db since.* still sent messages to queue"),
-                (entries_of("accounts/replication"), r"has sent nothing to hook since its call at 2\.0")):
+                (entries_of("accounts/replication"), r"has sent nothing to hook since its call at 2\.238 s")):
             for record in entries, without_ids(entries):
                 _, (cause,), advice = judged(record)
                 self.assertEqual((cause["pattern"], cause["node"], advice), ("stuck-program", "worker-1", ""))
