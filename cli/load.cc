@@ -121,6 +121,9 @@ LoadedScenarios load_default_scenario(const std::vector<std::string>& settings) 
 
 bool complain(const LoadedScenarios& loaded) {
   fmt::print(stderr, "{}{}", scenarios::render(loaded.problems), scenarios::render(loaded.warnings));
+  if (loaded.scenarios.empty() && loaded.problems.size() == 1 && program().draft_from_compose)
+    if (const std::string draft = program().draft_from_compose(loaded.problems.front().file); !draft.empty())
+      fmt::print(stderr, "\n{}", draft);
   return !loaded.problems.empty();
 }
 

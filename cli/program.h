@@ -49,6 +49,8 @@ struct Program {
       {};
   /// Optional: a kind of scenario that has no model, and so is only validated or run on real processes.
   const SystemKind* application = nullptr;
+  /// Optional: the draft of a scenario for the Compose file at `path`; "" if it is none.
+  std::function<std::string(const std::string& path)> draft_from_compose = {};
 };
 
 /// Makes `program`, which must stay alive, the one that the commands work with.

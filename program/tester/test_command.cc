@@ -15,6 +15,7 @@
 #include "io/output_file.h"
 #include "program/tester/application_test.h"
 #include "program/tester/commands.h"
+#include "program/tester/compose_draft.h"
 #include "program/tester/flink_setup.h"
 #include "program/tester/recipe_commands.h"
 #include "real/application/without_kafka.h"
@@ -258,20 +259,40 @@ Result<scenarios::Scenario> described_scenario(const Request& request, const Tes
   return scenario;
 }
 
-/// An earlier file is never replaced, because the user may have edited it.
+/// Returns the path that has `text`. An earlier file is never replaced, because the user may have edited it.
+Result<std::string> save_as_new_file(const std::filesystem::path& first, const std::string& text) {
+  std::string path = first;
+  std::error_code ignored;
+  for (int number = 2; std::filesystem::exists(path, ignored) && real::contents_of(path) != text; ++number)
+    path = first.parent_path() / fmt::format("{}-{}{}", first.stem().string(), number, first.extension().string());
+  if (!std::filesystem::exists(path, ignored))
+    if (Result<void> written = io::write_file(path, text, io::IfExists::kFail); !written)
+      return tl::unexpected(written.error());
+  return path;
+}
+
+/// The draft lies beside the Compose file, because its folders are relative to that.
+int save_draft(const std::string& compose_file, const std::string& draft) {
+  fmt::print(stderr, "{}: this is a Compose file, not a scenario\n", escape::terminal(compose_file));
+  const Result<std::string> path =
+      save_as_new_file(std::filesystem::path(compose_file).replace_filename(kDefaultTestFile), draft);
+  if (path)
+    fmt::print(stderr,
+               "Wrote a draft for its services to {0}. Replace each <fill in: …> there, and run: wavetank test {0} "
+               "--quick\n",
+               escape::terminal(escape::shell(*path)));
+  else
+    fmt::print(stderr, "Here is a draft for its services ({}):\n\n{}", escape::terminal(path.error().message), draft);
+  return kUsageError;
+}
+
 Result<scenarios::Scenario> write_test_scenario(scenarios::Scenario scenario, const std::string& wanted) {
   const std::filesystem::path first = wanted.empty() ? kDefaultTestFile : wanted;
   scenario.text =
       std::string(kTestComment) + scenarios::write_scenario(scenario, std::filesystem::absolute(first).parent_path());
-  scenario.path = first;
-  std::error_code ignored;
-  for (int number = 2;
-       std::filesystem::exists(scenario.path, ignored) && real::contents_of(scenario.path) != scenario.text; ++number)
-    scenario.path =
-        first.parent_path() / fmt::format("{}-{}{}", first.stem().string(), number, first.extension().string());
-  if (!std::filesystem::exists(scenario.path, ignored))
-    if (Result<void> written = io::write_file(scenario.path, scenario.text, io::IfExists::kFail); !written)
-      return tl::unexpected(written.error());
+  const Result<std::string> path = save_as_new_file(first, scenario.text);
+  if (!path) return tl::unexpected(path.error());
+  scenario.path = *path;
   fmt::print(stderr, "Wrote {0}. Keep it, and run it again with: wavetank test {0}\n",
              escape::terminal(escape::shell(scenario.path)));
   if (scenarios::without_env_values(scenario.text) != scenario.text)
@@ -315,6 +336,9 @@ int run_test(Request request, const TestRequest& own) {
     request.settings.push_back("previous=" + std::filesystem::absolute(own.previous).lexically_normal().string());
   if (!own.show_recipe.empty()) return show_recipe(own.show_recipe);
   if (!own.install_recipe.empty()) return install_recipe(own.install_recipe);
+  if (!own.check && own.inputs.empty() && request.paths.size() == 1)
+    if (const std::string draft = draft_from_compose(request.paths.front()); !draft.empty())
+      return save_draft(request.paths.front(), draft);
   if (own.check && own.flink_file.empty() && !request.paths.empty()) return check_for_scenarios(request);
   request.real.deterministic |= !own.flink_file.empty() && request.check_determinism > Probability::never();
   if (own.install) {

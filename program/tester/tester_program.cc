@@ -1,6 +1,7 @@
 // What the tester adds to the library.
 #include "io/secrets/redaction.h"
 #include "program/tester/commands.h"
+#include "program/tester/compose_draft.h"
 #include "real/application/terms.h"
 #include "real/spec/application.h"
 
@@ -17,6 +18,7 @@ Program tester_program() {
       .run_real = [](const Request& request) { return run_on_real_processes(request); },
       .judge_record = judge_record_file,
       .application = &real::application_kind(),
+      .draft_from_compose = draft_from_compose,
   };
 }
 

@@ -10,6 +10,7 @@
 
 #include "env/escape.h"
 #include "env/limits.h"
+#include "scenarios/text/drafts.h"
 #include "scenarios/text/secret_values.h"
 #include "scenarios/text/versions.h"
 #include "wavetank/option.h"
@@ -66,6 +67,14 @@ Document parse_scenario_document(const std::string& path, std::string_view text)
     // The JSON that `run --json` writes is valid YAML.
     refuse_document(document, document.problem(0, 0, "this is a results file, not a scenario",
                                                fmt::format("show it with `wavetank report {}`", escape::shell(path))));
+  } else if (is_compose_file(root)) {
+    refuse_document(document,
+                    document.problem(0, 0, "this is a Compose file, not a scenario",
+                                     fmt::format("`wavetank test {}` saves a draft of a scenario for its services",
+                                                 escape::shell(path))));
+  } else if (std::vector<Problem> blanks = unfilled_blanks(document); !blanks.empty()) {
+    document.problems = std::move(blanks);
+    document.root = {};
   } else if (version != nullptr && parse_option(version->text, number) && number > kNewestVersion) {
     refuse_document(
         document,
