@@ -8,6 +8,7 @@
 #include <iterator>
 
 #include "env/check.h"
+#include "env/text.h"
 #include "real/judge/client_facts.h"
 #include "real/judge/judge.h"
 #include "real/judge/review.h"
@@ -31,6 +32,15 @@ StrictOutputs strict_in_all(const Experiment& experiment, const FaultFreeRecords
   std::for_each(records.steady.begin() + 1, records.steady.end(), narrow);
   if (records.burst) narrow(*records.burst);
   return all;
+}
+
+bool shows_no_damage(const scenarios::Scenario& scenario, scenarios::RunResult run) {
+  const auto is_in_every_run = [](const std::string& waiver) { return mentions(waiver, kRulesOutPass); };
+  for (Finding& finding : run.findings)
+    if (std::erase_if(finding.waivers, is_in_every_run) > 0 && finding.waivers.empty() &&
+        finding.verdict == Verdict::kWaived)
+      finding.verdict = Verdict::kHolds;
+  return judge_real(scenario, {&run}, true).conclusion == scenarios::ScenarioResult::Conclusion::kPassed;
 }
 
 Learning learn_application(const scenarios::Scenario& scenario, FaultFreeRecords records) {
@@ -58,8 +68,7 @@ Learning learn_application(const scenarios::Scenario& scenario, FaultFreeRecords
   run.origins = reference_origins(spec, records.steady.front()).value_or(ReferenceOrigins());
   if (records.burst) {
     const scenarios::RunResult burst = judge_by_references(*records.burst);
-    learning.any_rate =
-        judge_real(scenario, {&burst}, true).conclusion == scenarios::ScenarioResult::Conclusion::kPassed;
+    learning.any_rate = shows_no_damage(scenario, burst);
     for (std::string& output :
          changed_outputs(spec, *records.burst, burst.outcome != scenarios::Outcome::kNotConverged))
       run.controls.push_back({ControlRun::Kind::kBurst, false, std::move(output)});

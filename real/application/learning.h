@@ -30,6 +30,9 @@ struct Learning {
 /// The strict checks that every one of the runs has met.
 StrictOutputs strict_in_all(const Experiment& experiment, const FaultFreeRecords& records);
 
+/// Whether a run passes, or would if no output ruled out a pass in every run.
+bool shows_no_damage(const scenarios::Scenario& scenario, scenarios::RunResult run);
+
 /// `scenario` is the application's, as the records were made with it.
 Learning learn_application(const scenarios::Scenario& scenario, FaultFreeRecords records);
 

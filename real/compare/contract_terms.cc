@@ -106,6 +106,7 @@ std::vector<scenarios::ContractTerm> contract_terms(const JudgedOutput& output, 
   for (const std::string& column : output.spec.exact)
     if (!reference.contract.computed.contains(column)) terms.push_back({name, "exact", column, TermSource::kStated});
   for (const std::string& column : output.spec.ignore) terms.push_back({name, "ignore", column, TermSource::kStated});
+  for (const std::string& column : reference.varying) terms.push_back({name, "ignore", column, TermSource::kGuessed});
   for (const auto& [column, texts] : reference.reader.masks())
     if (reference.reader.omits(column)) terms.push_back({name, "ignore", column, TermSource::kProven});
   return terms;

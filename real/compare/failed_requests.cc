@@ -1,5 +1,6 @@
 // The reference had every request. A run in which one took no effect had another input, so only the results that belong
-// to one request each can still be compared.
+// to one request each can still be compared. Equal results are counted: if ten requests write the same row and two of
+// them failed, at least eight rows must exist.
 #include "real/compare/failed_requests.h"
 
 #include <fmt/format.h>
@@ -26,7 +27,7 @@ FailedRequests::FailedRequests(const Record& record, const OutputReview& review)
     for (const auto& [text, index] : values) contents_[index].emplace(column, text);
   std::set<size_t> incomplete;
   for (const JudgedOutput& output : review.outputs()) {
-    if (obscures(output) || !output.reference.doubt.empty()) continue;
+    if (is_untraced(output) || !output.reference.doubt.empty()) continue;
     for (const Row& row : output.effects.rows)
       if (row.record->current) without_effect_.erase(input_of(output, row.fields));
     if (output.dead_letters) continue;
@@ -37,7 +38,7 @@ FailedRequests::FailedRequests(const Record& record, const OutputReview& review)
       rerouted_ |= !failed_.contains(input_.source_of(*each.found.back(), each.fields).value_or(SIZE_MAX));
   }
   find_partners();
-  find_successors(incomplete);
+  partners_.merge(successors_among(incomplete));
 }
 
 size_t FailedRequests::input_of(const JudgedOutput& output, const Fields& fields) const {
@@ -80,7 +81,7 @@ bool FailedRequests::is_repetition(size_t one, size_t other) const {
 
 /// A request may need an earlier one with which it shares a value, as "pay" needs the "create" of its order, and "ship"
 /// that "pay".
-void FailedRequests::find_successors(const std::set<size_t>& incomplete) {
+std::set<size_t> FailedRequests::successors_among(const std::set<size_t>& candidates) const {
   std::map<std::string_view, std::vector<size_t>> holders;  // among the failed requests and their successors
   std::set<size_t> successors;
   for (size_t request_index = 0; request_index < contents_.size(); ++request_index) {
@@ -88,12 +89,12 @@ void FailedRequests::find_successors(const std::set<size_t>& incomplete) {
       return successors.contains(earlier) || !is_repetition(earlier, request_index);
     };
     for (const auto& [column, text] : contents_[request_index])
-      if (incomplete.contains(request_index) && std::ranges::any_of(holders[text], may_need))
+      if (candidates.contains(request_index) && std::ranges::any_of(holders[text], may_need))
         successors.insert(request_index);
     if (!successors.contains(request_index) && !failed_.contains(request_index)) continue;
     for (const auto& [column, text] : contents_[request_index]) holders[text].push_back(request_index);
   }
-  partners_.merge(successors);
+  return successors;
 }
 
 /// Whether a number moves up or down by one or by an amount of each request: in all results, or in those with one input
@@ -122,14 +123,62 @@ bool FailedRequests::is_balance(const JudgedOutput& output, const std::string& c
   });
 }
 
-std::vector<Row> FailedRequests::expected_of(const JudgedOutput& output) const {
+/// The requests that have the copied fields of each result. Nothing unless there are as many results with those fields,
+/// and all of them are equal.
+std::optional<std::map<Fields, std::vector<size_t>>> FailedRequests::requests_by_result(
+    const JudgedOutput& output) const {
+  const OutputContract& contract = output.reference.contract;
+  if (contract.mode != OutputContract::Mode::kEvents || contract.identifying.empty() || output.mixed)
+    return std::nullopt;
+  std::map<Fields, size_t> counts;
+  for (const Row& row : output.reference.expected) ++counts[row.fields];
+  std::map<Fields, std::vector<size_t>> requests;
+  for (const auto& [fields, count] : counts) {
+    std::vector<std::pair<std::string_view, std::string_view>> copied;
+    for (const auto& [column, origin] : contract.identifying)
+      if (const auto field = fields.find(column); field != fields.end())
+        copied.emplace_back(origin, field->second.text);
+    std::vector<size_t>& own = requests[fields];
+    for (size_t i = 0; i < contents_.size(); ++i)
+      if (std::ranges::all_of(copied, [&](const auto& each) { return contents_[i].contains(each); })) own.push_back(i);
+    if (own.size() != count) return std::nullopt;
+  }
+  return requests;
+}
+
+/// Each request that may rightly have no result excuses one that is missing.
+std::vector<Row> FailedRequests::expected_by_count(const JudgedOutput& output) const {
   std::vector<Row> rows = output.required();
-  if (!without_effect_.empty() && !obscures(output))
+  const auto requests = requests_by_result(output);
+  if (!requests) return rows;
+  std::set<size_t> all;
+  for (size_t i = 0; i < contents_.size(); ++i) all.insert(i);
+  const std::set<size_t> successors = successors_among(all);
+  const auto is_excused = [&](size_t index) {
+    return without_effect_.contains(index) || successors.contains(index) || partners_.contains(index);
+  };
+  std::map<Fields, int64_t> found;
+  for (const Row& row : output.effects.rows) found[row.fields] += row.record->current ? 1 : 0;
+  std::map<Fields, int64_t> excused;
+  for (const auto& [fields, own] : *requests)
+    excused[fields] = std::min<int64_t>(std::ranges::count_if(own, is_excused), std::ssize(own) - found[fields]);
+  std::erase_if(rows, [&](const Row& row) { return row.record->current && excused[row.fields]-- > 0; });
+  return rows;
+}
+
+std::vector<Row> FailedRequests::expected_of(const JudgedOutput& output) const {
+  if (is_untraced(output)) return expected_by_count(output);
+  std::vector<Row> rows = output.required();
+  if (!without_effect_.empty())
     std::erase_if(rows, [&](const Row& row) { return without_effect_.contains(input_of(output, row.fields)); });
   return rows;
 }
 
 bool FailedRequests::obscures(const JudgedOutput& output) const {
+  return is_untraced(output) && !requests_by_result(output);
+}
+
+bool FailedRequests::is_untraced(const JudgedOutput& output) const {
   const auto untraced = [&](const Row& row) { return input_of(output, row.fields) == SIZE_MAX; };
   return !failed_.empty() && (output.reference.contract.mode == OutputContract::Mode::kUpdates ||
                               std::ranges::any_of(output.reference.expected, untraced));
@@ -139,7 +188,7 @@ std::string FailedRequests::doubt_about(const JudgedOutput& output) const {
   if (failed_.empty()) return {};
   const Reference& reference = output.reference;
   const std::string unknown = fmt::format("the outcome of {} is unknown", quantity(failed_.size(), "request"));
-  if (obscures(output))
+  if (is_untraced(output))
     return unknown + ", and its results are aggregates, or have no field that identifies their request";
   for (const auto& [column, term] : reference.contract.computed) {
     if (reference.contract.serials.contains(column) || term.role == ColumnRole::kExact) continue;
@@ -169,7 +218,11 @@ void FailedRequests::weigh(const JudgedOutput& output, const OutputComparison& f
   const Differences* const ruled = ruling.differences;
   const bool of_values = ruled == &found.lower || ruled == &found.higher || ruled == &found.impossible ||
                          ruled == &found.shifted || ruled == &found.changed || ruled == &found.unexpected;
-  if (!of_values && !(ruled == &found.lost && (!found.unexpected.empty() || may_explain(output, found.lost)))) return;
+  // Without an id, a result with other values may be that of a failed request, and look like a duplicate.
+  const bool may_be_other = ruled == &found.duplicated && is_untraced(output) && found.copies < found.duplicated.size();
+  if (!of_values && !may_be_other &&
+      !(ruled == &found.lost && (!found.unexpected.empty() || may_explain(output, found.lost))))
+    return;
   ruling.weight = Ruling::Weight::kDoubt;
   ruling.doubt = "which may depend on a request that failed or timed out";
 }

@@ -1,6 +1,8 @@
 // FailedRequests: the rule for input that was not acknowledged. Such a request has all of its results or none.
 #pragma once
 
+#include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -17,7 +19,8 @@ class FailedRequests {
 
   /// The output's reference, without the results of the failed requests that have none in any output.
   std::vector<Row> expected_of(const JudgedOutput& output) const;
-  /// Whether nothing can be expected of the output, because its results do not belong to one request each.
+  /// Whether nothing can be expected of the output, because its results do not belong to one request each, and cannot
+  /// be counted either.
   bool obscures(const JudgedOutput& output) const;
   /// Why the output cannot pass, whatever it holds; "" if it can.
   std::string doubt_about(const JudgedOutput& output) const;
@@ -30,8 +33,11 @@ class FailedRequests {
 
  private:
   size_t input_of(const JudgedOutput& output, const Fields& fields) const;
+  bool is_untraced(const JudgedOutput& output) const;
+  std::optional<std::map<Fields, std::vector<size_t>>> requests_by_result(const JudgedOutput& output) const;
+  std::vector<Row> expected_by_count(const JudgedOutput& output) const;
+  std::set<size_t> successors_among(const std::set<size_t>& candidates) const;
   void find_partners();
-  void find_successors(const std::set<size_t>& incomplete);
   bool is_repetition(size_t one, size_t other) const;
   bool is_balance(const JudgedOutput& output, const std::string& column) const;
   bool may_explain(const JudgedOutput& output, const Differences& lost) const;

@@ -1,8 +1,9 @@
-// Such a guess only ever turns a difference into a doubt.
+// Only the serial id of a table is left out. Any other guess only ever turns a difference into a doubt.
 #include "real/compare/numbering.h"
 
 #include <algorithm>
 
+#include "env/text.h"
 #include "real/compare/number_trend.h"
 
 namespace wavetank::real {
@@ -10,6 +11,12 @@ namespace {
 
 /// Each worker may reserve a block of serial numbers. PostgreSQL caches 32 and Hibernate 50, for a few workers.
 constexpr size_t kReservedSerials = 200;
+
+std::set<long double> numbers_in_column(const std::string& column, const std::vector<Row>& rows) {
+  std::set<long double> numbers;
+  for (const Row& row : rows) numbers.insert(number_in(row.fields.at(column).text).value_or(0));
+  return numbers;
+}
 
 class NumberingGuess {
  public:
@@ -76,6 +83,29 @@ class NumberingGuess {
 bool names_id(const std::string& field) {
   const std::string name = field.substr(field.rfind('.') + 1);
   return name == "id" || name == "ID" || name.ends_with("_id") || name.ends_with("Id") || name == "rowid";
+}
+
+bool has_serial_numbers(const std::string& column, const std::vector<Row>& rows) {
+  if (rows.empty() || !has_distinct_integers(column, rows)) return false;
+  const std::set<long double> numbers = numbers_in_column(column, rows);
+  return *numbers.rbegin() - *numbers.begin() < static_cast<long double>(2 * numbers.size() + kReservedSerials);
+}
+
+std::string find_serial_id(const std::string& name, const std::vector<Row>& rows, const InputIndex& input) {
+  const auto columns = column_texts(rows);
+  std::multiset<std::string> origins;
+  for (const auto& [column, texts] : columns)
+    if (const std::string* const origin = input.origin_of(texts)) origins.insert(*origin);
+  for (const auto& [column, texts] : columns) {
+    const std::string letters = letters_of(column);
+    if (!names_id(column) || origins.empty() || !has_serial_numbers(column, rows)) continue;
+    // Another id may refer to a second table, so a wrong one is damage.
+    const bool is_own = letters == "rowid" || letters_of(name).starts_with(letters.substr(0, letters.size() - 2));
+    const std::string* const origin = input.origin_of(texts);
+    const bool is_only_copy = origin != nullptr && origins.count(*origin) == 1;
+    if (is_own && !is_only_copy && *numbers_in_column(column, rows).begin() <= 1) return column;
+  }
+  return {};
 }
 
 void guess_numbering(Reference& reference, std::span<const std::vector<Row>> runs, const ReferenceRuns& streams,

@@ -12,6 +12,13 @@ namespace wavetank::real {
 /// Whether a field is called like an id. Where its integers differ between the fault-free runs, it is masked.
 bool names_id(const std::string& field);
 
+/// Whether each row has another integer in `column`, and they are as dense as those of a database's sequence.
+bool has_serial_numbers(const std::string& column, const std::vector<Row>& rows);
+
+/// The column in which the table `name` numbers its rows from 1, beside fields of the input: `id`, or `order_id` in
+/// `orders`. "" if it has none.
+std::string find_serial_id(const std::string& name, const std::vector<Row>& rows, const InputIndex& input);
+
 /// Fills OutputContract::serials and counters. The rest of `reference` is complete, and `runs` are its two runs.
 void guess_numbering(Reference& reference, std::span<const std::vector<Row>> runs, const ReferenceRuns& streams,
                      const OutputSpec& spec);

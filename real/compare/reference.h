@@ -18,6 +18,11 @@ struct Reference {
   std::vector<Row> expected = {};  ///< those of them that count
   uint64_t alike = 0;              ///< of those, how many are equal to another
   std::string doubt = {};          ///< why the output cannot be judged, and what to add; "": it can
+  /// The columns that differ between the runs. They are left out, so the output can fail, but it cannot pass.
+  std::vector<std::string> varying = {};
+  std::string varying_doubt = {};   ///< says so, with the setting that settles it; "" without such columns
+  bool may_depend_on_load = false;  ///< the runs differ in a way that a lower rate of input may remove
+  bool has_serial = false;          ///< a generated id was left out
 
   /// Whether each result names its input record.
   bool is_traced(const InputIndex& input) const;

@@ -5,6 +5,9 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <iterator>
+
+#include "real/compare/varying_fields.h"
 
 namespace wavetank::real {
 namespace {
@@ -49,10 +52,7 @@ std::string unknown_name_doubt(const Reference& reference, const OutputSpec& spe
 }
 
 std::string binary_value_doubt(const Reference& reference, const OutputSpec& spec) {
-  const bool binary = std::ranges::any_of(reference.expected, [](const Row& row) {
-    return row.fields.contains(kValueField) && row.fields.at(kValueField).type == FieldValue::Type::kBytes;
-  });
-  if (!binary) return {};
+  if (!has_binary_values(reference)) return {};
   return fmt::format(
       "its values are binary and differed between the two runs without faults. {}",
       spec.schema.empty()
@@ -82,15 +82,30 @@ std::vector<std::string> differing_columns(const std::vector<Row>& first, const 
   for (const auto& [name, texts] : others) first_texts.try_emplace(name);
   std::vector<std::string> columns;
   for (const auto& [name, texts] : first_texts)
-    if (texts != others[name]) columns.push_back("`" + name + "`");
+    if (texts != others[name]) columns.push_back(name);
   if (!columns.empty()) return columns;
   // The same values belong to other rows, as a running count over several partitions does.
   for (const auto& [name, texts] : first_texts)
-    if (sorted_fields(first, name) == sorted_fields(second, name)) columns.push_back("`" + name + "`");
+    if (sorted_fields(first, name) == sorted_fields(second, name)) columns.push_back(name);
   return columns;
 }
 
 }  // namespace
+
+bool has_binary_values(const Reference& reference) {
+  return std::ranges::any_of(reference.expected, [](const Row& row) {
+    return row.fields.contains(kValueField) && row.fields.at(kValueField).type == FieldValue::Type::kBytes;
+  });
+}
+
+bool may_differ_by_load(const std::vector<Row>& first, const std::vector<Row>& second, const OutputSpec& spec) {
+  if (first.size() != second.size()) return true;
+  std::vector<Fields> unmatched;
+  std::ranges::set_difference(sorted_fields(first), sorted_fields(second), std::back_inserter(unmatched));
+  if (unmatched.empty()) return false;
+  const auto is_stated = [&](const std::string& column) { return is_stated_field(column, spec); };
+  return 4 * unmatched.size() < first.size() || std::ranges::any_of(differing_columns(first, second), is_stated);
+}
 
 std::string find_reference_doubt(const Reference& reference, const std::vector<Row>& second, const ReferenceRuns& runs,
                                  const OutputSpec& spec) {
@@ -113,8 +128,10 @@ std::string find_reference_doubt(const Reference& reference, const std::vector<R
   const std::vector<std::string> columns = differing_columns(first, second);
   return fmt::format(
       "{} differed between the two runs without faults, so it depends on timing or on the order of the partitions. "
-      "Give the input a `key` that keeps related records in one partition, or list what does not matter as `ignore`{}",
-      columns.empty() ? "its results" : fmt::to_string(fmt::join(columns, " and ")),
+      "Give the input a `key` that keeps related records in one partition, or list what does not matter as "
+      "`ignore`{}{}",
+      columns.empty() ? "its results" : fmt::format("`{}`", fmt::join(columns, "` and `")),
+      columns.empty() ? "" : fmt::format(", as in `ignore: [{}]`", fmt::join(columns, ", ")),
       reference.contract.mode == OutputContract::Mode::kUpdates
           ? ""
           : ". If only the last value of a running total counts, set " + reference.contract.updates_setting());

@@ -12,4 +12,10 @@ namespace wavetank::real {
 std::string find_reference_doubt(const Reference& reference, const std::vector<Row>& second, const ReferenceRuns& runs,
                                  const OutputSpec& spec);
 
+bool has_binary_values(const Reference& reference);
+
+/// Whether less input may make two runs agree. A race changes the number of results, or a few of them, but a field such
+/// as a transaction id differs in most, at any rate. A field that the scenario names gets the benefit of the doubt.
+bool may_differ_by_load(const std::vector<Row>& first, const std::vector<Row>& second, const OutputSpec& spec);
+
 }  // namespace wavetank::real

@@ -8,7 +8,9 @@
 // 4. Events or updates. Results are updates if a proven aggregate grows from one to the next, or if the fault-free runs
 //    agree only on the last of each key.
 //
-// The name of a column decides nothing here. It only selects the role that a message suggests.
+// If the runs still differ, but only in fields beside a proven id, the contract is learnt again without those fields.
+//
+// The name of a column only marks a generated id, and selects the role that a message suggests.
 #include <algorithm>
 #include <array>
 #include <cmath>
@@ -19,6 +21,7 @@
 #include "real/compare/numbering.h"
 #include "real/compare/reference.h"
 #include "real/compare/reference_doubt.h"
+#include "real/compare/varying_fields.h"
 
 namespace wavetank::real {
 namespace {
@@ -41,12 +44,19 @@ ColumnRole role_by_name(const std::string& column) {
   return has_word(column, "total sum") ? ColumnRole::kSum : ColumnRole::kUnknown;
 }
 
+bool may_be_generated_id(const std::string& field, const std::vector<Row>& rows, const OutputSpec& spec) {
+  return !is_listed(field, spec.compare) && !is_listed(field, spec.identity) && names_id(field) &&
+         has_distinct_integers(field, rows);
+}
+
 class ReferenceLearner {
  public:
   ReferenceLearner(const ReferenceRuns& runs, const OutputSpec& spec)
       : runs_(runs), spec_(spec), reference_{ResultReader(runs, spec)} {}
 
-  Reference run() {
+  /// `varying` are the columns to leave out.
+  Reference run(const std::vector<std::string>& varying = {}) {
+    for (const std::string& column : varying) reference_.reader.leave_out(column, "it varies without faults");
     read();
     leave_out_serial();
     has_cache_ = !runs_agree();
@@ -83,17 +93,24 @@ class ReferenceLearner {
            sorted_fields(contract_.rows_that_count(second_), without);
   }
 
-  /// Both runs give out the same numbers, but to other rows.
+  void leave_out_generated(const std::string& column) {
+    reference_.reader.leave_out(column, "a generated id");
+    reference_.has_serial = true;
+    read();
+  }
+
+  /// A table numbers its rows in the order of their arrival, which a fault changes. In any other output, only runs that
+  /// give the numbers to other results show that.
   void leave_out_serial() {
     const std::vector<Row> rows = contract_.rows_that_count(first_);
     if (rows.empty()) return;
-    for (const auto& [field, value] : rows.front().fields) {
-      if (is_listed(field, spec_.compare) || is_listed(field, spec_.identity) || !names_id(field)) continue;
-      if (has_distinct_integers(field, rows) && !runs_agree() && runs_agree(field)) {
-        reference_.reader.leave_out(field, "a generated id");
-        return read();
-      }
-    }
+    if (runs_.first.kind == Stream::Kind::kRows && spec_.updates != true)
+      if (const std::string id = find_serial_id(spec_.name, rows, runs_.input);
+          !id.empty() && !is_stated_field(id, spec_))
+        leave_out_generated(id);
+    for (const auto& [field, value] : rows.front().fields)
+      if (may_be_generated_id(field, rows, spec_) && !runs_agree() && runs_agree(field))
+        return leave_out_generated(field);
   }
 
   bool can_be_computed(const std::string& column) const {
@@ -377,7 +394,24 @@ class ReferenceLearner {
 }  // namespace
 
 Reference learn_reference(const ReferenceRuns& runs, const OutputSpec& spec) {
-  return ReferenceLearner(runs, spec).run();
+  Reference whole = ReferenceLearner(runs, spec).run();
+  if (whole.doubt.empty()) return whole;
+  const std::vector<Row> second = whole.contract.rows_that_count(whole.reader.read(runs.second).rows);
+  std::vector<std::string> varying = find_varying_fields(whole.expected, second, runs);
+  whole.may_depend_on_load = may_differ_by_load(whole.expected, second, spec);
+  if (varying.empty()) return whole;
+  const OutputSpec unstated = without_statements_on(varying, spec);
+  Reference rest = ReferenceLearner(runs, unstated).run(varying);
+  if (!rest.doubt.empty()) return whole;
+  std::erase_if(varying, [&](const std::string& column) {
+    return may_be_generated_id(column, whole.expected, spec) && !is_stated_field(column, spec);
+  });
+  rest.has_serial |= whole.has_serial;
+  if (varying.empty()) return rest;
+  rest.varying_doubt = has_binary_values(whole) ? whole.doubt : varying_fields_doubt(varying, spec);
+  rest.varying = std::move(varying);
+  rest.may_depend_on_load = whole.may_depend_on_load;
+  return rest;
 }
 
 }  // namespace wavetank::real

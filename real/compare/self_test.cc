@@ -43,7 +43,18 @@ class SelfTester {
     std::set<size_t> victims{0, rows_.size() / 2, rows_.size() - 1};
     if (const std::optional<size_t> update = first_replaced()) victims.insert(*update);
     for (const size_t victim : victims) damage(victim);
-    return {line(), blind_spot(), limits().empty()};
+    SelfTestResult result{line(), blind_spot(), limits().empty()};
+    if (!reference_.varying.empty()) {
+      result.can_fail = !output_.dead_letters;
+      result.helpful_share = reference_.may_depend_on_load ? 1 : 0;
+    } else if (has_too_many_alike()) {
+      // If the results may be updates, a missing one is only a doubt.
+      result.can_fail = contract_.mode_source != TermSource::kGuessed;
+      result.helpful_share = share_without_repetitions();
+    } else if (!result.blind_spot.empty()) {
+      result.helpful_share = 1;
+    }
+    return result;
   }
 
  private:
@@ -163,16 +174,35 @@ class SelfTester {
         unseen.empty() ? "" : "; it cannot see ", fmt::join(unseen, ", nor "));
   }
 
-  std::string blind_spot() const {
-    if (output_.dead_letters) return {};
+  bool has_too_many_alike() const {
+    if (output_.dead_letters) return false;
     const std::vector<Row>& expected = reference_.expected;
     const bool all_alike = expected.size() > 1 &&
                            std::ranges::count(expected, expected.front().fields, &Row::fields) == std::ssize(expected);
-    if (all_alike || (!output_.exactly_once() && 2 * reference_.alike > expected.size()))
-      return fmt::format(
-          "{} of its {} are equal to another, so a duplicate could hide a loss. Let each result have the id of its "
-          "input, and name that field as the input's `unique`. If only the last result of each key counts, set {}",
-          reference_.alike, quantity(expected.size(), "result"), contract_.updates_setting());
+    // Rows with a serial id are different things, so an exact count of equal ones does not show that each is there.
+    return all_alike || ((!output_.exactly_once() || reference_.has_serial) && 2 * reference_.alike > expected.size());
+  }
+
+  /// A repeated sample gives equal results. With a third more than the distinct ones, half are equal to another.
+  double share_without_repetitions() const {
+    std::set<Fields> distinct;
+    for (const Row& row : reference_.expected) distinct.insert(row.fields);
+    return 4.0 / 3 * static_cast<double>(distinct.size()) / static_cast<double>(reference_.expected.size());
+  }
+
+  std::string alike_doubt() const {
+    const bool may_be_updates = !contract_.key.empty() || output_.observed.kind == Stream::Kind::kTopic;
+    return fmt::format(
+        "{} of its {} are equal to another, so a duplicate could hide a loss. Add `guarantee: none` to the output to "
+        "test only the others, or let the input's `unique` name a field that reaches this one{}",
+        reference_.alike, quantity(reference_.expected.size(), "result"),
+        may_be_updates ? ". If only the last result of each key counts, set " + contract_.updates_setting() : "");
+  }
+
+  std::string blind_spot() const {
+    if (!reference_.varying.empty()) return reference_.varying_doubt;
+    if (output_.dead_letters) return {};
+    if (has_too_many_alike()) return alike_doubt();
     if (const std::string words =
             damage_words({in_final_.loss, in_final_.copy && output_.exactly_once(), in_final_.change}, false);
         !words.empty())
@@ -202,7 +232,10 @@ class SelfTester {
 }  // namespace
 
 SelfTestResult run_self_test(const JudgedOutput& output, const InputIndex& input) {
-  if (!output.reference.doubt.empty()) return {"", output.reference.doubt};
+  if (!output.reference.doubt.empty())
+    return {.line = "",
+            .blind_spot = output.reference.doubt,
+            .helpful_share = output.reference.may_depend_on_load ? 1.0 : 0.0};
   if (!output.reference.expected.empty()) return SelfTester(output, input).run();
   return {"", output.dead_letters ? ""
                                   : "it had no results without faults; check its name and the logs that --keep saves, "

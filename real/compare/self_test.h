@@ -15,6 +15,9 @@ struct SelfTestResult {
   /// neither a setting nor a running total makes up for that.
   std::string blind_spot;
   bool complete = false;  ///< the line names no limit
+  bool can_fail = false;  ///< despite its blind spot, a missing result fails
+  /// A shorter input may remove the blind spot, if it is at most this share of the present one; 0: none does.
+  double helpful_share = 0;
 };
 
 /// Drops, repeats and alters results at the start, in the middle and at the end of copies of the reference, and judges

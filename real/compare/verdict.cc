@@ -113,7 +113,8 @@ class Verdicts {
     else if (!self_test.line.empty())
       self_test_lines_.push_back(fmt::format("{}: {}.", name, self_test.line));
     if (!self_test.blind_spot.empty())
-      finding.waivers.push_back(fmt::format("{} cannot be judged: {}", name, self_test.blind_spot));
+      finding.waivers.push_back(fmt::format(
+          "{}{}{}", name, self_test.can_fail ? kRulesOutPass : " cannot be judged: ", self_test.blind_spot));
     if (!output.version_doubt.empty()) finding.waivers.push_back(output.version_doubt);
     std::ranges::copy(output.version_caveats, std::back_inserter(run_.caveats));
     std::vector<std::string> parts;
@@ -126,6 +127,7 @@ class Verdicts {
       finding.waivers.push_back(std::move(doubt));
     if (self_test.blind_spot.empty() && !output.exactly_once() && !output.dead_letters)
       add_replay_limits(output, found, finding);
+    if (parts.empty() && self_test.can_fail && !requests_.obscures(output)) parts.emplace_back("none missing");
     if (parts.empty()) parts.emplace_back(self_test.blind_spot.empty() ? "all as without faults" : "not judged");
     finding.summary += fmt::format("{}{}: {} expected, {}", finding.summary.empty() ? "" : "; ", name,
                                    quantity(found.expected, "result"), fmt::join(parts, ", "));
@@ -349,10 +351,11 @@ std::vector<LearntOutput> learnt_outputs(const ApplicationSpec& spec, const Reco
   const OutputReview review(spec, record);
   for (const JudgedOutput& output : review.outputs()) {
     const SelfTestResult self_test = run_self_test(output, review.input());
-    all.push_back({with_contract(output, review.input()),
-                   summary_of(output) + (self_test.line.empty() ? "" : "; ") + self_test.line, self_test.blind_spot,
-                   output.dead_letters, row_limit_of(output, review.input(), record),
-                   contract_terms(output, review.input())});
+    all.push_back(
+        {with_contract(output, review.input()),
+         summary_of(output) + (self_test.line.empty() ? "" : "; ") + self_test.line, self_test.blind_spot,
+         output.dead_letters, row_limit_of(output, review.input(), record), contract_terms(output, review.input()),
+         !output.dead_letters && (self_test.blind_spot.empty() || self_test.can_fail), self_test.helpful_share});
   }
   return all;
 }
@@ -367,6 +370,8 @@ std::optional<ReferenceOrigins> reference_origins(const ApplicationSpec& spec, c
         std::ranges::find(review.outputs(), stream.name, [](const JudgedOutput& each) { return each.spec.name; });
     if (output == review.outputs().end()) continue;
     if (output->reference.contract.mode == OutputContract::Mode::kUpdates) return std::nullopt;
+    // A part of the references may not show that a field varies.
+    if (!output->reference.varying.empty()) return std::nullopt;
     for (const StoredRecord& each : stream.records) {
       std::set<std::optional<size_t>> causes;
       for (const Row& row : output->reference.reader.decode(each))

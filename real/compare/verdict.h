@@ -2,6 +2,7 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "real/compare/origins.h"
@@ -9,6 +10,9 @@
 #include "real/spec/application.h"
 
 namespace wavetank::real {
+
+/// Follows the name of an output that can fail but cannot pass, in a waiver that every run has.
+inline constexpr std::string_view kRulesOutPass = " rules out a pass: ";
 
 /// As Experiment::judge_output().
 OutputJudgement judge_by_reference(const ApplicationSpec& spec, const Record& record, bool caught_up,
@@ -21,16 +25,18 @@ std::vector<std::string> changed_outputs(const ApplicationSpec& spec, const Reco
 struct LearntOutput {
   OutputSpec spec;      ///< as with_contract()
   std::string summary;  ///< "200 results, at least once; the comparison sees …"
-  std::string doubt;    ///< "": it can be judged
+  std::string doubt;    ///< why it cannot pass; "": it can
   bool dead_letters = false;
   size_t row_limit = 0;  ///< at which its command seems to cut it off; 0: none
   std::vector<scenarios::ContractTerm> contract = {};
+  bool can_fail = false;     ///< a missing result fails, even if there is a doubt
+  double helpful_share = 0;  ///< as in SelfTestResult
 };
 std::vector<LearntOutput> learnt_outputs(const ApplicationSpec& spec, const Record& record);
 
 /// For the references of a record that has the whole input. Nothing if a judged result names no input record, shares
-/// its record with the result of another, or is changed later, so that the reference says nothing about a part of the
-/// input.
+/// its record with the result of another, is changed later, or has a field that varies, so that the reference says
+/// nothing about a part of the input.
 std::optional<ReferenceOrigins> reference_origins(const ApplicationSpec& spec, const Record& record);
 
 /// Whether a topic is called like one for dead letters, such as `orders.DLT`.

@@ -204,7 +204,10 @@ Reference previous_reference(const Record& record, OutputSpec stated, const Inpu
     stated.ignore.insert(stated.ignore.end(), own->ignore.begin(), own->ignore.end());
     if (!own->identity.empty()) stated.identity = own->identity;
   }
-  return learn_reference({*streams[0], *streams[1], input, record.header}, stated);
+  Reference previous = learn_reference({*streams[0], *streams[1], input, record.header}, stated);
+  // No other run of the test would report this doubt.
+  if (previous.doubt.empty()) previous.doubt = previous.varying_doubt;
+  return previous;
 }
 
 }  // namespace wavetank::real

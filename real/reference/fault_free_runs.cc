@@ -12,7 +12,9 @@
 #include "real/record/flow.h"
 #include "real/reference/renewal.h"
 #include "real/reference/runtime.h"
+#include "real/run/late_failure.h"
 #include "real/run/model_jobs.h"
+#include "real/samples/sample.h"
 #include "real/search/enough_input.h"
 #include "scenarios/suite/verdict.h"
 #include "scenarios/text/name.h"
@@ -28,7 +30,19 @@ constexpr uint64_t kFewestRecords = 20;
 /// Each bad record has a run of its own, which needs only some neighbours in each partition.
 constexpr uint64_t kRecordsAroundBadOne = 60;
 
-bool can_show_loss(const LearntOutput& output) { return output.doubt.empty() && !output.dead_letters; }
+/// Less input cannot help an application that has failed before its first result, or cannot bind or connect.
+bool is_set_up_error(const scenarios::RunResult& run) {
+  if (run.outcome != Outcome::kSetUpFailed) return false;
+  return !mentions(run.trouble, kWorkedBeforeFailure) ||
+         mentions_any(lower_case(run.trouble), {"address already in use", "eaddrinuse", "connection refused",
+                                                "econnrefused", "name resolution", "name or service not known"});
+}
+
+bool has_no_results(const Record& record) {
+  return std::ranges::all_of(record.streams, [](const Stream& stream) {
+    return stream.kind == Stream::Kind::kInput || stream.records.empty();
+  });
+}
 
 class FaultFreeRuns {
  public:
@@ -210,6 +224,16 @@ class FaultFreeRuns {
 
   bool can_shorten_to(uint64_t records) const { return needed_records_ > records && extended_records() > records; }
 
+  /// Of the input that the last runs had.
+  double share_of_shortest_input() const {
+    const scenarios::Scenario shortest = with_enough_input(given_, {kFewestRecords, needs_.longest}).value_or(given_);
+    uint64_t records = 0;
+    for (const Sample& sample : read_input(*application_of(shortest)).value_or(std::vector<Sample>()))
+      records += sample.size();
+    return static_cast<double>(records) /
+           static_cast<double>(std::max<size_t>(records_.steady.front().input.size(), 1));
+  }
+
   /// False if the input stays as it is. It never gets shorter than the scenario has it.
   bool shorten_input() {
     const auto shorten = [&](uint64_t records, const std::string& reason) {
@@ -223,22 +247,23 @@ class FaultFreeRuns {
       return shorten(std::clamp(*affordable_, kFewestRecords, std::max(extended_records() / 2, kFewestRecords)),
                      "The application is slow");
     if (!outcome_.learning) {
-      const auto never_started = [](const scenarios::RunResult& run) {
-        return mentions(run.trouble, " is not ready after ");
-      };
-      if (std::ranges::any_of(suite_.runs, never_started)) return false;
+      if (std::ranges::any_of(suite_.runs, is_set_up_error) || std::ranges::any_of(records_.steady, has_no_results))
+        return false;
       if (!shorten(kFewestRecords, "The run has failed, perhaps because of that much input")) return false;
       return needs_low_rate_ = true;
     }
     std::vector<ControlRun> controls;
     for (const LearntOutput& output : outcome_.learning->outputs)
-      if (!output.doubt.empty()) controls.push_back({ControlRun::Kind::kBurst, false, output.spec.name});
+      if (!output.doubt.empty() && output.helpful_share >= share_of_shortest_input())
+        controls.push_back({ControlRun::Kind::kBurst, false, output.spec.name});
     if (!controls.empty()) {
       if (!shorten(kFewestRecords, "An output cannot be judged with that much input")) return false;
       failed_controls_ = std::move(controls);
       return needs_low_rate_ = true;
     }
-    if (outcome_.learning->divisible) return false;
+    // A test that cannot pass will be repeated with other settings, so three more runs would only delay its answer.
+    const auto has_doubt = [](const LearntOutput& output) { return !output.doubt.empty(); };
+    if (outcome_.learning->divisible || std::ranges::any_of(outcome_.learning->outputs, has_doubt)) return false;
     const Profile profile = subject_of(outcome_, Setup()).profile;
     return profile.capacity > 0 && profile.capacity < profile.rate &&
            shorten(kRecordsOfSingleFault, "Each fault needs a run with the whole input, and the application is slow");
@@ -258,7 +283,7 @@ class FaultFreeRuns {
     if (!lack.empty()) outcome_.learning.reset();
     if (!outcome_.learning) return;
     const auto drops_input = [&](const Record& record) { return !runtime_.late_input(record).empty(); };
-    if (std::ranges::none_of(outcome_.learning->outputs, can_show_loss))
+    if (std::ranges::none_of(outcome_.learning->outputs, &LearntOutput::can_fail))
       outcome_.remark = "No fault was injected, because no output can be judged.\n";
     else if (std::ranges::any_of(records_.steady, drops_input))
       outcome_.remark = "No fault was injected, because the job drops late records without one.\n";

@@ -36,7 +36,7 @@ std::vector<std::string> findings_of(const FaultFreeOutcome& outcome) {
   if (spec != nullptr) lines = runtime_of(outcome.scenario).describe(*spec, first);
   for (const LearntOutput& output : outcome.learning.value().outputs)
     lines.push_back(fmt::format("{}: {}", output.spec.name,
-                                output.doubt.empty() ? output.summary : "cannot be judged: " + output.doubt));
+                                output.doubt.empty() || output.can_fail ? output.summary : "cannot be judged"));
   if (const std::set<std::string> internal = internal_topics(first); !internal.empty())
     lines.push_back(fmt::format("not judged: {}", fmt::join(internal, ", ")));
   for (const scenarios::ClientFact& fact : outcome.suite.runs.front().real.value_or(scenarios::RealRun()).clients)
@@ -45,6 +45,9 @@ std::vector<std::string> findings_of(const FaultFreeOutcome& outcome) {
   lines.insert(lines.begin(), "Without faults:");
   if (std::string unused = spec != nullptr ? unused_kafka_remark(*spec, first) : ""; !unused.empty())
     lines.push_back(std::move(unused));
+  for (const LearntOutput& output : outcome.learning.value().outputs)
+    if (!output.doubt.empty())
+      lines.push_back(fmt::format("The output {}{}{}.", output.spec.name, kRulesOutPass, output.doubt));
   return lines;
 }
 

@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "env/calendar.h"
+#include "real/run/late_failure.h"
 
 namespace wavetank::real {
 
@@ -40,7 +41,8 @@ void Site::annotate(NodeId node, const std::string& text) const {
 
 void Site::fail(const std::string& message, NodeId node) {
   recorder.record().logs = cluster.logs();
-  abandon(message, recorder.record().log_tail(node));
+  const bool has_worked = input_began && silence.has_results();
+  abandon(message, std::string(has_worked ? kWorkedBeforeFailure : "") + recorder.record().log_tail(node));
 }
 
 void Site::step(Time deadline) {

@@ -1,6 +1,7 @@
 // These runs are made only after a failure, because most searches need none.
 #include "real/search/control_runs.h"
 
+#include "real/application/learning.h"
 #include "real/judge/judge.h"
 #include "real/search/adapter.h"
 #include "real/search/confirmation.h"
@@ -8,8 +9,7 @@
 namespace wavetank::real {
 
 bool passes_without_faults(const scenarios::Scenario& scenario, const SearchSettings& settings, uint64_t seed) {
-  const scenarios::RunResult run = run_real(*settings.experiment_of(scenario), seed, settings.options).result;
-  return judge_real(scenario, {&run}, true).conclusion == scenarios::ScenarioResult::Conclusion::kPassed;
+  return shows_no_damage(scenario, run_real(*settings.experiment_of(scenario), seed, settings.options).result);
 }
 
 void add_control_runs(const scenarios::Scenario& scenario, const SearchSettings& settings, RealOutcome& run) {

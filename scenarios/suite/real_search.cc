@@ -13,6 +13,7 @@ namespace wavetank::scenarios {
 namespace {
 
 constexpr size_t kListedSearchDoubts = 5;
+constexpr std::string_view kSameDoubt = "as without faults";
 
 size_t faults_in(const RealSearch& search, SearchedFault::State state) {
   return static_cast<size_t>(std::ranges::count(search.faults, state, &SearchedFault::state));
@@ -34,8 +35,21 @@ std::vector<std::string> missed_cells(const RealSearch& search) {
   return doubts;
 }
 
-std::vector<std::string> search_doubts(const RealSearch& search) {
+/// A doubt that the runs without faults have too is reported once, with them.
+void shorten_repeated_doubts(const SuiteResult& suite, RealSearch& search) {
+  for (const RunResult& run : suite.runs)
+    for (const Finding& finding : run.findings)
+      for (const std::string& waiver : finding.waivers)
+        for (SearchedFault& fault : search.faults)
+          if (run.scenario == search.scenario && fault.state == SearchedFault::State::kDoubtful &&
+              fault.reason.ends_with(waiver))
+            fault.reason = kSameDoubt;
+}
+
+/// With `has_own_doubt`, the runs without faults are inconclusive.
+std::vector<std::string> search_doubts(const RealSearch& search, bool has_own_doubt) {
   using enum SearchedFault::State;
+  const auto is_reported = [&](const SearchedFault& fault) { return has_own_doubt && fault.reason == kSameDoubt; };
   std::vector<std::string> doubts;
   const auto is_left = [](const SearchedFault& fault) { return fault.standard && fault.state == kNotTried; };
   if (const auto left = std::ranges::count_if(search.faults, is_left); left > 0)
@@ -43,11 +57,13 @@ std::vector<std::string> search_doubts(const RealSearch& search) {
         "{} of the {} {} faults{} were not tried; raise --budget, or use --resume, more shards or more cores", left,
         std::ranges::count(search.faults, true, &SearchedFault::standard), search.quick ? "quick" : "standard",
         is_shard(search) ? " of a shard" : ""));
-  else if (faults_in(search, kPassed) + faults_in(search, kKnown) == 0 && !is_shard(search))  // its share may be empty
+  else if (faults_in(search, kPassed) + faults_in(search, kKnown) == 0 &&
+           std::ranges::none_of(search.faults, is_reported) && !is_shard(search))  // its share may be empty
     doubts.emplace_back("no fault was injected and judged");
   size_t listed = 0;
   for (const SearchedFault& fault : search.faults)
-    if ((fault.state == kNotTried && !fault.standard) || (fault.state == kDoubtful && listed++ < kListedSearchDoubts))
+    if ((fault.state == kNotTried && !fault.standard) ||
+        (fault.state == kDoubtful && !is_reported(fault) && listed++ < kListedSearchDoubts))
       doubts.push_back(fault.description + ": " + fault.reason);
   for (std::string& doubt : missed_cells(search))
     if (listed++ < kListedSearchDoubts) doubts.push_back(std::move(doubt));
@@ -88,10 +104,13 @@ void add_shard_doubts(SuiteResult& suite) {
 }
 
 void add_search_doubts(SuiteResult& suite) {
-  for (const RealSearch& search : suite.real_searches) {
+  for (RealSearch& search : suite.real_searches) {
     const auto scenario = std::ranges::find(suite.scenarios, search.scenario, &ScenarioResult::name);
-    if (search.found_after || scenario == suite.scenarios.end()) continue;
-    for (std::string& doubt : search_doubts(search)) {
+    if (scenario == suite.scenarios.end()) continue;
+    const bool has_own_doubt = scenario->conclusion == ScenarioResult::Conclusion::kInconclusive;
+    if (has_own_doubt) shorten_repeated_doubts(suite, search);
+    if (search.found_after) continue;
+    for (std::string& doubt : search_doubts(search, has_own_doubt)) {
       scenario->reasons.push_back(std::move(doubt));
       if (scenario->conclusion == ScenarioResult::Conclusion::kPassed)
         scenario->conclusion = ScenarioResult::Conclusion::kInconclusive;

@@ -69,6 +69,33 @@ TEST_F(FaultFreeRunsTest, an_output_that_varies_with_much_input_gets_less_and_is
   EXPECT_FALSE(std::filesystem::exists(folder_ / "kept"));
 }
 
+TEST_F(FaultFreeRunsTest, a_field_that_varies_is_reported_once_and_does_not_prevent_the_search) {
+  const auto mentions_of_setting = [&](std::string_view text) {
+    return std::ranges::count(words_of(text), "[added]`");
+  };
+  save_scenario(", --add, $COIN", "records: 4");
+  EXPECT_EQ(run("test shop.yaml --quick --shard 1/4"), 6) << printed_;
+  EXPECT_EQ(fault_free_runs(), 3) << printed_;
+  const size_t search = printed_.find("Searching.");
+  EXPECT_EQ(mentions_of_setting(printed_.substr(0, search)), 1) << printed_;
+  EXPECT_EQ(mentions_of_setting(printed_.substr(search)), 1) << printed_;
+  save_scenario(", --add, $COIN, --commit-first", "records: 40", kKill);
+  EXPECT_EQ(run("test shop.yaml"), 1) << printed_;
+}
+
+TEST_F(FaultFreeRunsTest, a_program_that_fails_before_its_first_result_is_not_tried_with_less_input) {
+  save_scenario(", --crash", "records: 4");
+  EXPECT_EQ(begin_search("-j 1"), 2);
+  EXPECT_TRUE(has_printed("cannot parse a record"));
+  EXPECT_EQ(fault_free_runs(), 1) << printed_;
+}
+
+TEST_F(FaultFreeRunsTest, a_program_that_fails_after_its_first_results_is_tried_with_less_input) {
+  save_scenario(", --crash-at, 100", "records: 4");
+  EXPECT_EQ(begin_search("-j 1"), 6) << printed_;
+  EXPECT_TRUE(has_printed("perhaps because of that much input"));
+}
+
 TEST_F(FaultFreeRunsTest, shards_and_resumed_searches_confirm_the_kept_reference_by_one_run) {
   save_scenario("", "records: 60, rate: 2/s");
   for (const char* option : {"--reference kept", "--resume progress"}) {

@@ -75,13 +75,13 @@ TEST_F(ReferenceVerdict, timestamps_generated_ids_and_host_names_are_left_out) {
   EXPECT_EQ(judged(stamped(1), stamped(2), without(stamped(3), 0)), "violated, 1 lost");
 }
 
-TEST_F(ReferenceVerdict, a_count_that_differs_between_the_references_is_never_left_out) {
+TEST_F(ReferenceVerdict, a_count_that_differs_between_the_references_rules_out_a_pass) {
   const auto counted = [](bool reversed) {
     return each_order([&](int order) {
       return keyed(order, fmt::format(R"({{"id": {}, "n": {}}})", 100 + order, reversed ? kOrders - order : order + 1));
     });
   };
-  EXPECT_EQ(judged(counted(false), counted(true), counted(false)), "waived, not judged");
+  EXPECT_EQ(judged(counted(false), counted(true), counted(false)), "waived, none missing");
   EXPECT_NE(waiver().find("`n` differed"), std::string::npos) << waiver();
   spec_.outputs = {{.name = "out", .ignore = {"n"}}};
   EXPECT_EQ(judged(counted(false), counted(true), counted(false)), "holds, all as without faults");
@@ -308,7 +308,7 @@ TEST_F(ReferenceVerdict, a_total_in_an_envelope_is_compared_and_the_report_names
             "out: the comparison would detect lost, duplicated or altered results; it cannot see a loss that a replay "
             "outweighs in a count, nor changes to `payload.at` (a timestamp).");
   spec_.outputs = {{.name = "out", .compare = {"payload.at"}}};
-  EXPECT_EQ(judged(outbox(1, 100), outbox(2, 100), outbox(3, 100)), "waived, not judged");
+  EXPECT_EQ(judged(outbox(1, 100), outbox(2, 100), outbox(3, 100)), "waived, none missing");
 }
 
 TEST_F(ReferenceVerdict, types_and_the_structure_of_lists_are_compared) {

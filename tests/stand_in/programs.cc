@@ -294,6 +294,7 @@ class Copier final : public Program {
     const std::string text = value("--add", "");
     if (text == "$OFFSET") return "h" + std::to_string(mix64(input.offset * 10 + input.partition + 1));
     if (text == "$LOAD") return batch < 13 ? "low" : fmt::format("{}", std::random_device()() % 3 == 0);
+    if (text == "$COIN") return fmt::format("{}", std::random_device()() % 2 == 0);
     if (text == "$UUID") {
       const uint64_t bits = mix64(std::random_device()());
       return fmt::format("{:08x}-0000-4000-8000-{:012x}", bits >> 32, bits & UINT32_MAX);
@@ -311,7 +312,7 @@ class Copier final : public Program {
   void copy(const Packet& fetched) {
     const Next rest = [this](const Packet&) { later(kPollPeriod, [this] { poll(); }); };
     if (fetched.records.empty()) return rest(fetched);
-    if (has("--crash")) {
+    if (has("--crash") || (has("--crash-at") && fetched.records.back().offset >= std::stoll(value("--crash-at", "")))) {
       order_.printed("cannot parse a record\n");
       return exit("exited with code 3");
     }
