@@ -11,6 +11,7 @@
 #include "env/escape.h"
 #include "env/text.h"
 #include "program/tester/compose_services.h"
+#include "real/application/known_images.h"
 #include "real/spec/application.h"
 #include "scenarios/text/drafts.h"
 #include "scenarios/text/name.h"
@@ -19,6 +20,8 @@
 namespace wavetank::cli {
 namespace {
 
+using real::kKnownImages;
+using real::KnownImage;
 using scenarios::draft_blank;
 
 constexpr std::string_view kDraftComment =
@@ -29,23 +32,6 @@ constexpr std::string_view kKafkaImages = "kafka kafka-native cp-kafka cp-server
 constexpr std::string_view kRegistryImages = "cp-schema-registry schema-registry";
 constexpr std::string_view kReservedNames =
     "worker workers broker brokers controller coordinator client console kafka all rest here localhost setup";
-
-struct KnownImage {
-  std::string_view recipe;
-  std::string_view images;
-  uint32_t port;
-  std::string_view results = {};  ///< what an output's `query` names, if the service usually holds results
-  std::string_view servers = {};  ///< the programs whose options are the recipe's properties
-};
-/// The first that holds results gives the draft its output.
-constexpr KnownImage kKnownImages[] = {
-    {"postgresql", "postgres postgresql postgis pgvector timescaledb", 5432, "table", "postgres"},
-    {"mariadb", "mariadb mysql mysql-server percona percona-server", 3306, "table", "mysqld mariadbd"},
-    {"redis", "redis redis-stack redis-stack-server valkey", 6379, "pattern of keys", "redis-server valkey-server"},
-    {"rabbitmq", "rabbitmq", 5672},
-    {"nats", "nats", 4222},
-    {"pulsar", "pulsar pulsar-all", 6650},
-    {"zookeeper", "zookeeper cp-zookeeper", 2181}};
 
 const KnownImage* known_image_of(const ComposeService& service) {
   const auto* const found = std::ranges::find_if(kKnownImages, [&](const KnownImage& each) {
@@ -214,7 +200,7 @@ class ComposeDraft {
   }
 
   void add_service(const ComposeService& service, const KnownImage& image) {
-    if (image.recipe == "zookeeper" && serves_only_kafka(service)) return;
+    if (image.may_serve_kafka && serves_only_kafka(service)) return;
     const std::string role = take_role(service, false);
     services_ +=
         fmt::format("  {}:\n    use: {}\n{}", escape::yaml(role), image.recipe, addresses(service, role, image.port));
