@@ -1,9 +1,11 @@
-// The timeouts of a recipe, and the long outages that they add to a search.
+// The timeouts of a recipe, the long outages that they add to a search, and the images that a recipe stands in for.
 #include <gtest/gtest.h>
 
+#include "real/application/known_images.h"
 #include "real/record/steps.h"
 #include "real/search/outages.h"
 #include "real/search/profile.h"
+#include "real/services/recipe.h"
 #include "real/services/recipe_services.h"
 
 namespace wavetank::real {
@@ -17,6 +19,15 @@ std::string timeouts_with(const std::string& use, const std::vector<std::string>
   for (const ServiceTimeout& each : timeouts_of_service(spec.services.front()))
     text.append(each.setting).append("=").append(std::to_string(each.value / 1_s)).append(" ");
   return text;
+}
+
+TEST(KnownImages, each_has_a_built_in_recipe_with_its_port) {
+  for (const KnownImage& image : kKnownImages) {
+    ApplicationSpec spec;
+    spec.services.push_back({.name = "server", .use = std::string(image.recipe)});
+    ASSERT_TRUE(load_recipes(spec).empty()) << image.recipe;
+    EXPECT_EQ(spec.services.front().recipe->port, image.port) << image.recipe;
+  }
 }
 
 TEST(RecipeTimeouts, a_property_replaces_the_default_in_the_unit_of_the_product) {
