@@ -36,7 +36,7 @@ std::vector<std::string> findings_of(const FaultFreeOutcome& outcome, bool verbo
   if (spec != nullptr) lines = runtime_of(outcome.scenario).describe(*spec, first);
   for (const LearntOutput& output : outcome.learning.value().outputs)
     lines.push_back(fmt::format("{}: {}", output.spec.name,
-                                output.doubt.empty() ? output.summary : "cannot be judged: " + output.doubt));
+                                output.doubt.empty() || output.can_fail ? output.summary : "cannot be judged"));
   if (const std::set<std::string> internal = internal_topics(first); !internal.empty())
     lines.push_back(fmt::format("not judged: {}", fmt::join(internal, ", ")));
   if (const std::optional<scenarios::RealRun>& real = outcome.suite.runs.front().real; real && verbose)
@@ -50,6 +50,9 @@ std::vector<std::string> findings_of(const FaultFreeOutcome& outcome, bool verbo
   if (lines.size() > 1) lines.insert(lines.begin(), "Without faults:");
   if (std::string unused = spec != nullptr ? unused_kafka_remark(*spec, first) : ""; !unused.empty())
     lines.push_back(std::move(unused));
+  for (const LearntOutput& output : outcome.learning.value().outputs)
+    if (!output.doubt.empty())
+      lines.push_back(fmt::format("The output {}{}{}.", output.spec.name, kRulesOutPass, output.doubt));
   return lines;
 }
 
