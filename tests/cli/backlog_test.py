@@ -1,0 +1,36 @@
+#!/usr/bin/env python3
+"""The quick set hits work in flight. Usage: backlog_test.py BINARY CATALOGUE."""
+
+import shutil
+import unittest
+from pathlib import Path
+
+from testing import RealProcesses, main
+
+
+def batches(sink, *options):
+    output = {"file": "done.txt"} if sink == "file" else {"service": "queue", "query": "LRANGE done 0 -1"}
+    return {"version": 2, "name": "batches", "system": "application", "kafka": {"enabled": False}, "settle": "500ms",
+            "services": {"queue": {"use": "redis", "properties": ["appendonly=yes", "appendfsync=always"]}},
+            "workers": {"command": ["python3", "-S", "batch_queue_app.py", sink, *options], "ready": "reading"},
+            "inputs": {"orders": {"file": "orders.txt", "records": 600, "unique": "1", "service": "queue"}},
+            "outputs": {"done": output}}
+
+
+@unittest.skipUnless(shutil.which("redis-server"), "needs Redis")
+class Backlog(RealProcesses):
+    def setUp(self):
+        super().setUp()
+        shutil.copy(Path(__file__).with_name("batch_queue_app.py"), self.folder)
+        (self.folder / "orders.txt").write_text("o-1001\n")
+
+    def test_a_worker_that_drops_the_rest_of_its_batch_at_sigterm_is_found(self):
+        for sink in ("file", "list"):
+            with self.subTest(sink):
+                (search,) = self.results(1, batches(sink, "drop-rest"), "--quick", "--shrink=0s")["real_searches"]
+                failed = [each["description"] for each in search["faults"] if each["state"] == "failed"]
+                self.assertEqual(failed, ["a worker gets SIGTERM while it works off a backlog"], self.text)
+
+
+if __name__ == "__main__":
+    main()
