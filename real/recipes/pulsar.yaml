@@ -27,7 +27,8 @@ start: |
   # Without isolation, a node has no host name of its own.
   [ "$(uname -n)" = "$WAVETANK_NODE" ] && address=$WAVETANK_NODE || address=localhost
   grep -q ^advertisedAddress= "$TMPDIR/standalone.conf" || echo "advertisedAddress=$address" >>"$TMPDIR/standalone.conf"
-  set -- -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dlog4j2.level=WARN -Dlog4j2.disableJmx=true
+  # An interpreted busy wait counts its rounds, so it never ends in virtual time. With -Xbatch it waits for the compiler.
+  set -- -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xbatch -Dlog4j2.level=WARN -Dlog4j2.disableJmx=true
   for package in java.io java.nio sun.net sun.nio.ch jdk.internal.misc jdk.internal.platform; do
     set -- "$@" --add-opens "java.base/$package=ALL-UNNAMED"
   done
