@@ -99,10 +99,25 @@ std::vector<std::string> initial_objects_of(const ComposeService& service) {
   add("database", service.environment.contains("POSTGRES_DB") ? "POSTGRES_DB" : "POSTGRES_USER POSTGRESQL_DATABASE",
       "postgres");
   add("database", "MYSQL_DATABASE MARIADB_DATABASE", "test");
-  add("user", "RABBITMQ_DEFAULT_USER", "guest");
-  add("virtual host", "RABBITMQ_DEFAULT_VHOST", "/");
   if (service.has_init_scripts) objects.emplace_back("what its init scripts create");
   return objects;
+}
+
+/// What the recipe's own clients need to reach the application's data.
+std::vector<std::string> client_variables_of(const ComposeService& service,
+                                             const std::vector<std::string>& properties) {
+  std::vector<std::string> variables;
+  for (const char* name : {"POSTGRES_DB", "POSTGRESQL_DATABASE", "POSTGRES_USER"})
+    if (const auto found = service.environment.find(name); found != service.environment.end()) {
+      if (found->second != "postgres") variables.push_back("PGDATABASE=" + found->second);
+      break;
+    }
+  for (const auto& [name, value] : service.environment)
+    if (is_among(name, "RABBITMQ_DEFAULT_USER RABBITMQ_DEFAULT_PASS RABBITMQ_DEFAULT_VHOST"))
+      variables.push_back(fmt::format("{}={}", name, value));
+  if (std::ranges::any_of(properties, [](const std::string& each) { return each.starts_with("requirepass="); }))
+    variables.push_back("REDISCLI_AUTH=" + draft_blank("the value of requirepass"));
+  return variables;
 }
 
 class ComposeDraft {
@@ -204,8 +219,10 @@ class ComposeDraft {
     const std::string role = take_role(service, false);
     services_ +=
         fmt::format("  {}:\n    use: {}\n{}", escape::yaml(role), image.recipe, addresses(service, role, image.port));
-    if (const std::vector<std::string> properties = properties_of(service, image); !properties.empty())
-      services_ += fmt::format("    properties: {}\n", flow_list(properties));
+    const std::vector<std::string> properties = properties_of(service, image);
+    if (!properties.empty()) services_ += fmt::format("    properties: {}\n", flow_list(properties));
+    if (const std::vector<std::string> variables = client_variables_of(service, properties); !variables.empty())
+      services_ += fmt::format("    env: {}\n", flow_list(variables));
     if (const std::vector<std::string> objects = initial_objects_of(service); !objects.empty())
       setup_.push_back(fmt::format("{} in {}", fmt::join(objects, " and "), role));
     if (!image.results.empty() && (store_image_ == nullptr || &image < store_image_))

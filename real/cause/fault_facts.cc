@@ -18,17 +18,14 @@ constexpr size_t kMostOpeningFacts = 3;
 /// The ledger and the events of the processes take their times separately.
 constexpr Duration kLedgerTolerance = 50_ms;
 
-std::vector<std::string> targets_of(const faults::LedgerEntry& fault) {
-  std::string what = fault.what;
-  std::ranges::replace(what, ',', ' ');
-  return words_of(what);
-}
-
-bool is_target(const faults::LedgerEntry& fault, const RecordedNode& node) {
-  return std::ranges::any_of(targets_of(fault), [&](const std::string& word) {
+bool names_node(std::string targets, const RecordedNode& node) {
+  std::ranges::replace(targets, ',', ' ');
+  return std::ranges::any_of(words_of(targets), [&](const std::string& word) {
     return word == node.name || word == node.role || word == node.role + "s" || word == "all";
   });
 }
+
+bool is_target(const faults::LedgerEntry& fault, const RecordedNode& node) { return names_node(fault.what, node); }
 
 bool hits_links(const faults::LedgerEntry& fault) {
   constexpr std::string_view kKinds[] = {
@@ -39,10 +36,14 @@ bool hits_links(const faults::LedgerEntry& fault) {
 /// A link or a partition with two sides must have an end on each. `here` and `rest` can be any node.
 bool is_on_link(const faults::LedgerEntry& fault, const RecordedNode& client, const RecordedNode& server) {
   if (!hits_links(fault)) return false;
-  const std::vector<std::string> targets = targets_of(fault);
-  const auto open_sides = std::ranges::count(targets, "here") + std::ranges::count(targets, "rest");
-  const int sides = fault.what.find_first_of(">|") != std::string::npos ? 2 : 1;
-  return (is_target(fault, client) ? 1 : 0) + (is_target(fault, server) ? 1 : 0) + open_sides >= sides;
+  const auto may_have = [](const std::string& side, const RecordedNode& node) {
+    return names_node(side, node) || is_among("here", side) || is_among("rest", side);
+  };
+  const size_t middle = fault.what.find_first_of(">|");
+  if (middle == std::string::npos) return may_have(fault.what, client) || may_have(fault.what, server);
+  const std::string left = fault.what.substr(0, middle);
+  const std::string right = fault.what.substr(middle + 1);
+  return (may_have(left, client) && may_have(right, server)) || (may_have(left, server) && may_have(right, client));
 }
 
 /// "the link from workers to db" for "workers -> db".

@@ -169,21 +169,22 @@ inline constexpr Pattern kStrandedAtDeploy{
     "stranded-at-deploy", "The version that took over never got an input that the other had not acknowledged",
     "Let the starting version take over the unfinished work of the other: keep the names of its consumer and queues, "
     "or claim their pending messages. If a delivery removes the input, as a pop does, keep it until its result is "
-    "written."};
+    "written. If the claim follows a timeout, raise `expect.converge_within` beyond that."};
 inline constexpr Pattern kStrandedInStore{
     "stranded-in-store", "A stored input was never passed on after its process ended",
     "Let a relay pass on every unfinished row, also one that a dead process had claimed: give each claim an expiry, "
-    "and "
-    "let the recovery select expired claims too. Without a relay, reply only after the last write is confirmed."};
+    "and let the recovery select expired claims too. If it does, raise `expect.converge_within` beyond that expiry. "
+    "Without a relay, reply only after the last write is confirmed."};
 inline constexpr Pattern kUnawaitedWrite{"unconfirmed-write",
                                          "A write was lost, and its sender does not wait for a confirmation",
                                          "Turn on the service's confirmations, such as publisher confirms, and wait "
                                          "for one before you acknowledge the input "
                                          "or save its position. If none comes, write again or exit."};
 inline constexpr Pattern kAbandonedWrite{
-    kUnawaitedWrite.name, "A write was not confirmed, and its input was not kept for another attempt",
+    kUnawaitedWrite.name, "A write was not confirmed, and its input never came again",
     "Keep an input at its source until the write is confirmed: acknowledge it or save its position only then, and "
-    "replace a pop by a move to a list of work in progress. Retry a failed write, and never go on to the next input."};
+    "replace a pop by a move to a list of work in progress. Retry a failed write, and never go on to the next input. "
+    "If you reclaim a pending input only after a timeout, raise `expect.converge_within` beyond that."};
 inline constexpr Pattern kStuckProgram{
     "stuck-program", "A program is stuck: it is alive, but never went on after a fault",
     "After a lost connection or a failed call, reconnect and retry, or exit with an error code so that the process is "

@@ -1,5 +1,6 @@
 // A program without work is silent too. It is called stuck only if it never returned to a server after a disruption of
-// that very link, and if that server is its source, or it went on receiving input, or nothing else can have stopped.
+// that very link, and if that server is a source that others still feed, or it went on receiving input, or nothing
+// else can have stopped.
 #include "real/cause/silent_links.h"
 
 #include <algorithm>
@@ -59,7 +60,9 @@ class LinkReview {
   bool is_stuck(const SilentLink& silence, const std::vector<SilentLink>& all) const {
     if (!silence.disruption) return false;
     const TimeSpan period = silence.disruption->period;
-    if (is_source(silence) || inputs_received_after(silence.process, period.to) >= kFewestIgnoredInputs) return true;
+    if ((is_source(silence) && !has_silent_feeder(silence, all)) ||
+        inputs_received_after(silence.process, period.to) >= kFewestIgnoredInputs)
+      return true;
     const std::string& program = around_.role(silence.process.node);
     std::set<std::string_view> idle_servers;  // that it may be waiting for
     std::set<std::string_view> hit_programs;
@@ -81,6 +84,23 @@ class LinkReview {
   }
 
  private:
+  /// Whether a program that handled the inputs before this process is silent too, so that the source may be empty.
+  bool has_silent_feeder(const SilentLink& silence, const std::vector<SilentLink>& all) const {
+    const std::string& program = around_.role(silence.process.node);
+    for (size_t input = 0; input < record_.input.size(); ++input) {
+      std::set<std::string_view> feeders;
+      for (const PathStep* step : paths_.of(input)) {
+        if (around_.role(step->node) != program) {
+          feeders.insert(around_.role(step->node));
+        } else if (step->kind == InputStep::Kind::kDeliver) {
+          return std::ranges::any_of(
+              all, [&](const SilentLink& each) { return feeders.contains(around_.role(each.process.node)); });
+        }
+      }
+    }
+    return false;
+  }
+
   void note_activity(NodeId node, Time at) {
     Time& latest = last_activity_[around_.role(node)];
     latest = std::max(latest, at);

@@ -1,6 +1,8 @@
 // Only the serial id of a table is left out. Any other guess only ever turns a difference into a doubt.
 #include "real/compare/numbering.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 
 #include "env/text.h"
@@ -16,6 +18,16 @@ std::set<long double> numbers_in_column(const std::string& column, const std::ve
   std::set<long double> numbers;
   for (const Row& row : rows) numbers.insert(number_in(row.fields.at(column).text).value_or(0));
   return numbers;
+}
+
+/// Another id may refer to a second table, so a wrong one is damage.
+bool is_own_serial(const std::string& table, const std::string& column, const std::vector<Row>& rows) {
+  if (!names_id(column) || !has_serial_numbers(column, rows) || *numbers_in_column(column, rows).begin() > 1)
+    return false;
+  const std::string letters = letters_of(column);
+  const std::string stem = letters.substr(0, letters.size() - 2);
+  const std::string name = letters_of(table);
+  return stem.empty() || stem == "row" || name == stem || name == stem + "s" || name == stem + "es";
 }
 
 class NumberingGuess {
@@ -97,14 +109,33 @@ std::string find_serial_id(const std::string& name, const std::vector<Row>& rows
   for (const auto& [column, texts] : columns)
     if (const std::string* const origin = input.origin_of(texts)) origins.insert(*origin);
   for (const auto& [column, texts] : columns) {
-    const std::string letters = letters_of(column);
-    if (!names_id(column) || origins.empty() || !has_serial_numbers(column, rows)) continue;
-    // Another id may refer to a second table, so a wrong one is damage.
-    const bool is_own = letters == "rowid" || letters_of(name).starts_with(letters.substr(0, letters.size() - 2));
+    if (origins.empty() || !is_own_serial(name, column, rows)) continue;
     const std::string* const origin = input.origin_of(texts);
-    const bool is_only_copy = origin != nullptr && origins.count(*origin) == 1;
-    if (is_own && !is_only_copy && *numbers_in_column(column, rows).begin() <= 1) return column;
+    if (origin == nullptr || origins.count(*origin) > 1) return column;
   }
+  return {};
+}
+
+std::string find_ambiguous_id(const std::string& name, const Reference& reference) {
+  for (const auto& [column, origin] : reference.contract.identifying)
+    if (is_own_serial(name, column, reference.expected)) return column;
+  return {};
+}
+
+std::string reused_serial_doubt(const Reference& reference, const Stream& observed) {
+  if (reference.serial_id.empty()) return {};
+  std::map<std::string, Fields> contents;
+  for (const StoredRecord& record : observed.records)
+    for (const Row& row : record.current ? reference.reader.decode(record) : std::vector<Row>()) {
+      const auto id = row.fields.find(reference.serial_id);
+      if (id == row.fields.end()) continue;
+      const Fields content = reference.reader.effects_of({row}).rows.at(0).fields;
+      if (contents.try_emplace(id->second.text, content).first->second != content)
+        return fmt::format(
+            "{0} has different results with `{1}` {2}, which a database's sequence never gives. If the number does not "
+            "matter, set `ignore: [{1}]`; if it must survive a fault, set `compare: [{1}]`",
+            observed.name, reference.serial_id, id->second.text);
+    }
   return {};
 }
 

@@ -19,6 +19,12 @@ bool has_serial_numbers(const std::string& column, const std::vector<Row>& rows)
 /// `orders`. "" if it has none.
 std::string find_serial_id(const std::string& name, const std::vector<Row>& rows, const InputIndex& input);
 
+/// Such a column that also equals the only copied id of the input, as 1, 2, 3 does; "" if there is none.
+std::string find_ambiguous_id(const std::string& name, const Reference& reference);
+
+/// A doubt if different rows of `observed` share the serial id that the reference leaves out; otherwise "".
+std::string reused_serial_doubt(const Reference& reference, const Stream& observed);
+
 /// Fills OutputContract::serials and counters. The rest of `reference` is complete, and `runs` are its two runs.
 void guess_numbering(Reference& reference, std::span<const std::vector<Row>> runs, const ReferenceRuns& streams,
                      const OutputSpec& spec);

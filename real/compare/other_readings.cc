@@ -6,6 +6,9 @@
 
 #include <algorithm>
 
+#include "real/compare/numbering.h"
+#include "real/compare/varying_fields.h"
+
 namespace wavetank::real {
 namespace {
 
@@ -32,6 +35,15 @@ std::vector<OtherReading> readings_of(const FirstReading& first) {
                                                      "`idempotency_key: none`",
                                                      output.reference.reader.idempotency_key())});
   }
+  if (output.observed.kind == Stream::Kind::kRows && worst_weight(first.rulings) == Ruling::Weight::kViolation)
+    if (const std::string id = find_ambiguous_id(output.spec.name, output.reference);
+        !id.empty() && !is_stated_field(id, output.stated)) {
+      OutputSpec spec = output.stated;
+      spec.ignore.push_back(id);
+      readings.push_back({std::move(spec), fmt::format("which depends on `{0}`. If the database generates it, set "
+                                                       "`ignore: [{0}]`; if it is the input's id, set `compare: [{0}]`",
+                                                       id)});
+    }
   // A transaction shows no result twice, not even an update.
   if (first.rulings.empty() || (output.exactly_once() && first.found.copies > 0)) return readings;
   OutputSpec updates = output.stated;

@@ -23,6 +23,7 @@ struct Reference {
   std::string varying_doubt = {};   ///< says so, with the setting that settles it; "" without such columns
   bool may_depend_on_load = false;  ///< the runs differ in a way that a lower rate of input may remove
   bool has_serial = false;          ///< a generated id was left out
+  std::string serial_id = {};       ///< that id, if only its name and its numbers show that a table generates it
 
   /// Whether each result names its input record.
   bool is_traced(const InputIndex& input) const;

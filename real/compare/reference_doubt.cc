@@ -37,6 +37,11 @@ std::string unknown_name_doubt(const Reference& reference, const OutputSpec& spe
     if (!is_known(name)) return unknown("identity", name);
   for (const std::string& name : spec.compare)
     if (!is_known(name) && name != kValueField) return unknown("compare", name);
+  const std::vector<Row> unmasked = reference.reader.decode(*reference.all.front().record);
+  for (const std::string& name : spec.fields) {
+    const auto has_name = [&](const auto& field) { return is_within(column_of(field.first), name); };
+    if (!is_known(name) && std::ranges::none_of(unmasked.at(0).fields, has_name)) return unknown("fields", name);
+  }
   for (const RoleKey& role : kRoleKeys)
     for (const std::string& name : spec.*role.columns) {
       if (!is_known(name)) return unknown(role.key, name);

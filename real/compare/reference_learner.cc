@@ -107,7 +107,7 @@ class ReferenceLearner {
     if (runs_.first.kind == Stream::Kind::kRows && spec_.updates != true)
       if (const std::string id = find_serial_id(spec_.name, rows, runs_.input);
           !id.empty() && !is_stated_field(id, spec_))
-        leave_out_generated(id);
+        leave_out_generated(reference_.serial_id = id);
     for (const auto& [field, value] : rows.front().fields)
       if (may_be_generated_id(field, rows, spec_) && !runs_agree() && runs_agree(field))
         return leave_out_generated(field);

@@ -13,7 +13,9 @@
 #include "real/compare/bad_record_rule.h"
 #include "real/compare/contract_terms.h"
 #include "real/compare/failed_requests.h"
+#include "real/compare/numbering.h"
 #include "real/compare/other_readings.h"
+#include "real/compare/recipe_doubts.h"
 #include "real/compare/rulings.h"
 #include "real/compare/self_test.h"
 #include "real/compare/shifted_offsets.h"
@@ -73,7 +75,7 @@ class Verdicts {
     if (findings_.empty()) finding_of(false).waivers.emplace_back("the application has no output that is judged");
     for (auto& [exactly_once, finding] : findings_) {
       add_common_waivers(finding);
-      for (const std::string& each : {doubt, bad_records_.doubt()})
+      for (const std::string& each : {doubt, bad_records_.doubt(), unrouted_input_doubt(record_)})
         if (!each.empty()) finding.waivers.push_back(each);
       finding.verdict = finding.violations > 0    ? Verdict::kViolated
                         : finding.waivers.empty() ? Verdict::kHolds
@@ -115,7 +117,8 @@ class Verdicts {
     if (!self_test.blind_spot.empty())
       finding.waivers.push_back(fmt::format(
           "{}{}{}", name, self_test.can_fail ? kRulesOutPass : " cannot be judged: ", self_test.blind_spot));
-    if (!output.version_doubt.empty()) finding.waivers.push_back(output.version_doubt);
+    for (const std::string& doubt : {output.version_doubt, reused_serial_doubt(output.reference, output.observed)})
+      if (!doubt.empty()) finding.waivers.push_back(doubt);
     std::ranges::copy(output.version_caveats, std::back_inserter(run_.caveats));
     std::vector<std::string> parts;
     if (output.reference.doubt.empty() && output.observed.unreadable.empty() && !requests_.obscures(output))
@@ -157,6 +160,7 @@ class Verdicts {
       ruling.doubt = doubt;
     }
     doubt_shifted_offsets(record_, output, found, rulings);
+    doubt_dropped_redeliveries(record_, output, found, rulings);
     return rulings;
   }
 

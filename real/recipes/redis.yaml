@@ -76,7 +76,8 @@ send: |
     return "ok"'
   command=$(printf "EVAL '%s' 0 %s" "$script" "$1" | tr '\n' ' ' | sed 's/[\\&|]/\\&/g')
   { echo ECHO ready; stdbuf -oL sed 's/../\\x&/g; s|.*|'"$command"' "&"|'; } |
-    stdbuf -oL redis-cli -h "$WAVETANK_HOST" -p "$WAVETANK_PORT" 2>&1 | stdbuf -oL sed -E '/^(ok|ready)$/!a failed'
+    stdbuf -oL redis-cli -h "$WAVETANK_HOST" -p "$WAVETANK_PORT" -n "${REDIS_DB:-0}" 2>&1 |
+    stdbuf -oL sed -E '/^(ok|ready)$/!a failed'
 encoding: hex
 timeouts:
   timeout: {}

@@ -14,12 +14,26 @@
 namespace wavetank::real {
 namespace {
 
-/// split_value() leaves a form with one field whole, and `{value}` names the whole of any form.
+/// split_value() has only the leaves of JSON.
+void add_structured_members(const nlohmann::ordered_json& object, const std::string& prefix, Fields& fields) {
+  for (const auto& member : object.items()) {
+    if (!member.value().is_structured()) continue;
+    fields.try_emplace(prefix + member.key(), FieldValue{member.value().dump(), FieldValue::Type::kLiteral});
+    if (member.value().is_object()) add_structured_members(member.value(), prefix + member.key() + ".", fields);
+  }
+}
+
+/// split_value() leaves a form with one field whole. `{value}` names the whole of any form or JSON record.
 Fields fields_for_template(const std::string& record) {
   Fields fields = split_value(record);
   const std::vector<FormField> form = form_fields(record);
   for (const FormField& each : form) fields.try_emplace(each.name, FieldValue{each.place.text});
   if (!form.empty()) fields.try_emplace(kValueField, FieldValue{record});
+  if (const std::string_view json = json_of_record(record); !json.empty()) {
+    const auto parsed = nlohmann::ordered_json::parse(json, nullptr, false);
+    if (parsed.is_object()) add_structured_members(parsed, "", fields);
+    fields.try_emplace(kValueField, FieldValue{std::string(json), FieldValue::Type::kLiteral});
+  }
   return fields;
 }
 

@@ -53,9 +53,9 @@ class BacklogFaults {
             kHeldDeliveries};
   }
 
-  /// Where a reply was held, the first messages may still belong to its few records.
+  /// A held reply is no further event at its release, but the first writes may still belong to its few records.
   Moment strike() const {
-    if (write_ == nullptr) return {delivery_, true, pulls() ? 1U : 2U};
+    if (write_ == nullptr) return {delivery_, true};
     return {*write_, false, pulls() ? 1 : write_->per_record * 2 + 1};
   }
 

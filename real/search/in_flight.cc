@@ -39,8 +39,10 @@ Duration time_amid_backlog(const Record& burst) {
     const ptrdiff_t written = (next - results.begin()) * std::ssize(burst.input) / std::ssize(results);
     if (std::ssize(delivered) - written <= most) continue;
     most = std::ssize(delivered) - written;
-    // Half of the time, because a program may write all of these results at once.
-    amid = (next[std::min(kFirstResultsOfBacklog, results.end() - next) - 1] - step.at) / 2;
+    // A file is polled, so a result is only known to be written after the reading before it.
+    const Time reading = next[std::min(kFirstResultsOfBacklog, results.end() - next) - 1];
+    const auto first_of_reading = std::ranges::lower_bound(results, reading);
+    amid = first_of_reading == next ? 0_s : (first_of_reading[-1] - step.at) / 2;
   }
   return amid;
 }

@@ -42,7 +42,7 @@ class HttpEndpoint final : public Output, public BuiltInServer {
     if (handler_) return handler_(std::move(call));
     HttpSession::Reply reply = reply_to_call(setup_, call);
     // Calls before the input, such as a health check, are no results.
-    if (site_.input_began || site_.setup.backlog) {
+    if ((site_.input_began || site_.setup.backlog) && !is_lookup(setup_, call)) {
       site_.setup.drop_other_headers(call);
       call.offset = static_cast<int64_t>(calls_.records.size());
       call.written = call.seen = site_.input_began ? site_.now() : Time{};

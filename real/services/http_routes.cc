@@ -26,6 +26,13 @@ bool matches_call(const HttpRoute& route, std::string_view call) {
   return (route.method == "*" || route.method == method) && ::fnmatch(pattern.c_str(), target.c_str(), 0) == 0;
 }
 
+std::optional<HttpRoute> route_of_call(const HttpSetup& endpoint, const StoredRecord& call) {
+  for (const std::string& text : endpoint.routes)
+    if (std::optional<HttpRoute> route = parse_http_route(text); route && matches_call(*route, call.key.value_or("")))
+      return route;
+  return std::nullopt;
+}
+
 }  // namespace
 
 std::optional<HttpRoute> parse_http_route(std::string_view text) {
@@ -40,12 +47,15 @@ std::optional<HttpRoute> parse_http_route(std::string_view text) {
 }
 
 HttpSession::Reply reply_to_call(const HttpSetup& endpoint, const StoredRecord& call) {
-  for (const std::string& text : endpoint.routes)
-    if (const std::optional<HttpRoute> route = parse_http_route(text);
-        route && matches_call(*route, call.key.value_or("")))
-      return {route->status, fill_template(route->body, call.value.value_or(""),
-                                           syntax_of_content_type(content_type_of_body(route->body)))};
-  return {endpoint.status, endpoint.reply};
+  const std::optional<HttpRoute> route = route_of_call(endpoint, call);
+  if (!route) return {endpoint.status, endpoint.reply};
+  return {route->status, fill_template(route->body, call.value.value_or(""),
+                                       syntax_of_content_type(content_type_of_body(route->body)))};
+}
+
+bool is_lookup(const HttpSetup& endpoint, const StoredRecord& call) {
+  const std::string line = call.key.value_or("");
+  return (line.starts_with("GET ") || line.starts_with("HEAD ")) && route_of_call(endpoint, call).has_value();
 }
 
 }  // namespace wavetank::real

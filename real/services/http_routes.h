@@ -21,5 +21,8 @@ struct HttpRoute {
 std::optional<HttpRoute> parse_http_route(std::string_view text);
 /// By the first route that matches the call, and otherwise the endpoint's own status and reply.
 HttpSession::Reply reply_to_call(const HttpSetup& endpoint, const StoredRecord& call);
+/// Whether the call is a GET or a HEAD that a route answers. A program may repeat or cache those, so they are no
+/// results.
+bool is_lookup(const HttpSetup& endpoint, const StoredRecord& call);
 
 }  // namespace wavetank::real

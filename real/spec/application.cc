@@ -157,7 +157,7 @@ const OptionTable& input_options() {
        option("body", &I::body,
               "What is sent by `http` or to `service` in place of the record, such as `vote={choice}`. `{FIELD}` "
               "stands for a field of the record, escaped for JSON, a form or XML.")
-           .with_secrets(SecretForm::kText),
+           .with_secrets(SecretForm::kRequest),
        option("service", &I::service, "Send the records to a queue, a stream or a table, with this service's recipe.")
            .without_secrets(),
        option("to", &I::to, "Where the recipe of `service` sends the records. The default is the input's name.")

@@ -40,6 +40,30 @@ void add_request_value(std::string_view text, size_t begin, size_t end, const st
   }
 }
 
+/// `from` is where the first parameter begins.
+std::vector<secrets::SecretPart> secrets_of_parameters(std::string_view text, size_t from) {
+  std::vector<secrets::SecretPart> parts;
+  for (size_t begin = from, end = 0; begin <= text.size(); begin = end + 1) {
+    end = std::min(text.find('&', begin), text.size());
+    const size_t equals = text.find('=', begin);
+    if (equals < end)
+      add_request_value(text, equals + 1, end, std::string(text.substr(begin, equals - begin)), parts);
+    else
+      add_request_value(text, begin, end, "parameter", parts);
+  }
+  return parts;
+}
+
+std::vector<secrets::SecretPart> secrets_of_elements(std::string_view xml) {
+  std::vector<secrets::SecretPart> parts;
+  for (size_t open = xml.find('<'), close = 0; (close = xml.find('>', open)) != std::string_view::npos;) {
+    const std::string name(xml.substr(open + 1, xml.find_first_of(" >", open) - open - 1));
+    open = std::min(xml.find('<', close), xml.size());
+    if (!name.starts_with('/') && secrets::names_credential(name)) add_request_value(xml, close + 1, open, name, parts);
+  }
+  return parts;
+}
+
 }  // namespace
 
 std::vector<FieldReference> field_references_in(std::string_view text) {
@@ -64,17 +88,15 @@ std::vector<secrets::SecretPart> secrets_of_header(std::string_view header) {
 }
 
 std::vector<secrets::SecretPart> secrets_of_query(std::string_view url) {
-  std::vector<secrets::SecretPart> parts;
-  for (size_t mark = url.find('?'); mark < url.size();) {
-    const size_t begin = mark + 1;
-    mark = std::min(url.find('&', begin), url.size());
-    const size_t equals = url.find('=', begin);
-    if (equals < mark)
-      add_request_value(url, equals + 1, mark, std::string(url.substr(begin, equals - begin)), parts);
-    else
-      add_request_value(url, begin, mark, "parameter", parts);
-  }
-  return parts;
+  const size_t mark = url.find('?');
+  return mark == std::string_view::npos ? std::vector<secrets::SecretPart>() : secrets_of_parameters(url, mark + 1);
+}
+
+std::vector<secrets::SecretPart> secrets_of_request(std::string_view text) {
+  if (text.starts_with('<')) return secrets_of_elements(text);
+  const size_t mark = text.find_first_of("=?:\" ");
+  if (mark != std::string_view::npos && text[mark] == '=') return secrets_of_parameters(text, 0);
+  return text.starts_with("http") ? secrets_of_query(text) : std::vector<secrets::SecretPart>();
 }
 
 }  // namespace wavetank::scenarios

@@ -24,5 +24,7 @@ std::vector<FieldReference> field_references_in(std::string_view text);
 std::vector<secrets::SecretPart> secrets_of_header(std::string_view header);
 /// The value of each parameter around its field references.
 std::vector<secrets::SecretPart> secrets_of_query(std::string_view url);
+/// Of a URL or a form, likewise. Of XML, the text of the elements that are named like credentials.
+std::vector<secrets::SecretPart> secrets_of_request(std::string_view text);
 
 }  // namespace wavetank::scenarios

@@ -61,7 +61,7 @@ std::vector<secrets::SecretPart> named_secrets_of_request(const std::string& tex
 void find_secrets_of_scalar(SecretValue& value) {
   const std::string& text = value.node->text;
   if (value.form == SecretForm::kRequest || value.form == SecretForm::kHeaders) {
-    value.parts = value.form == SecretForm::kRequest ? secrets_of_query(text) : secrets_of_header(text);
+    value.parts = value.form == SecretForm::kRequest ? secrets_of_request(text) : secrets_of_header(text);
     return add_free_parts(named_secrets_of_request(text), value);
   }
   if (value.form == SecretForm::kVariables || value.form == SecretForm::kSettings)

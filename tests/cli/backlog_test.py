@@ -9,7 +9,7 @@ from testing import RealProcesses, main
 
 
 def batches(sink, *options):
-    output = {"file": "done.txt"} if sink == "file" else {"service": "queue", "query": "LRANGE done 0 -1"}
+    output = {"file": "done.txt"} if sink == "file" else {"service": "queue", "query": "done"}
     return {"version": 2, "name": "batches", "system": "application", "kafka": {"enabled": False}, "settle": "500ms",
             "services": {"queue": {"use": "redis", "properties": ["appendonly=yes", "appendfsync=always"]}},
             "workers": {"command": ["python3", "-S", "batch_queue_app.py", sink, *options], "ready": "reading"},

@@ -152,7 +152,7 @@ TEST(Generator, work_in_flight_is_measured_at_the_delivery_that_leaves_most) {
   deliver(1_s, 2, 100_ms);
   deliver(2_s, 40, 10_ms);
   deliver(3_s, 5, 100_ms);
-  EXPECT_EQ(time_amid_backlog(burst), 60_ms);
+  EXPECT_EQ(time_amid_backlog(burst), 55_ms);
 }
 
 TEST(Generator, any_broker_gets_faults_at_its_publish_delivery_and_acknowledgement) {

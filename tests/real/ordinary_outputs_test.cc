@@ -43,15 +43,15 @@ class OrdinaryOutputs : public testing::Test {
     Stream input{"requests", Stream::Kind::kInput};
     for (int order = 0; order < kRequestsOfShop; ++order) {
       input.records.push_back(
-          {.partition = -1,
-           .offset = order,
-           .value = fmt::format(R"({{"request": "o-{}", "customer": {}}})", order, 41 + order % 2)});
+          {.partition = -1, .offset = order, .value = written_as(input_, {order}, order + 1).front()});
       record.input.push_back({.topic = input.name,
                               .acknowledged = order == failed_ ? Time::never() : Time{},
                               .offset = order,
                               .request = InputRequest{input.records.size(), 0, Time{order}, Time{order}}});
+      if (order == failed_) record.input.back().error = error_;
     }
     record.streams.push_back(input);
+    record.faults.ledger = ledger_;
     uint32_t number = 0;
     for (const ResultTexts* results : {&own, &first_, &second_}) {
       record.streams.push_back({.name = "orders", .kind = kind_, .reference = number++});
@@ -76,7 +76,10 @@ class OrdinaryOutputs : public testing::Test {
   Stream::Kind kind_ = Stream::Kind::kRows;
   ResultTexts first_;
   ResultTexts second_;
+  const char* input_ = R"({{"request": "{0}", "customer": {1}}})";
   int failed_ = -1;
+  std::string error_;  // of that request
+  std::vector<faults::LedgerEntry> ledger_;
   std::string waiver_;
 };
 
@@ -136,6 +139,56 @@ TEST_F(OrdinaryOutputs, the_id_of_another_table_is_compared) {
   constexpr const char* kReferring = R"({{"account_id": {2}, "request": "{0}"}})";
   first_ = second_ = written_as(kReferring, orders_except());
   EXPECT_TRUE(judged(written_as(kReferring, orders_except({10}, {10}))).starts_with("waived"));
+}
+
+TEST_F(OrdinaryOutputs, a_serial_id_that_two_results_share_rules_out_a_pass) {
+  constexpr const char* kTraced = R"({{"order_id": {2}, "request": "{0}"}})";
+  first_ = second_ = written_as(kTraced, orders_except());
+  ResultTexts restarted = first_;
+  restarted.back() = written_as(kTraced, {kRequestsOfShop - 1}).front();
+  EXPECT_TRUE(judged(restarted).starts_with("waived"));
+  EXPECT_TRUE(mentions(waiver_, "`compare: [order_id]`")) << waiver_;
+  spec_.ignore = {"order_id"};
+  EXPECT_TRUE(judged(restarted).starts_with("holds"));
+}
+
+TEST_F(OrdinaryOutputs, a_gap_in_ids_that_the_input_has_too_is_only_a_doubt) {
+  input_ = R"({{"id": {2}, "customer": {1}}})";
+  first_ = second_ = written_as(kRow, orders_except());
+  ResultTexts with_gap = first_;
+  with_gap.back() = written_as(kRow, {kRequestsOfShop - 1}, kRequestsOfShop + 1).front();
+  EXPECT_TRUE(judged(with_gap).starts_with("waived"));
+  EXPECT_TRUE(mentions(waiver_, "`ignore: [id]`")) << waiver_;
+  with_gap.pop_back();
+  EXPECT_EQ(judged(with_gap), "violated, 1 lost");
+}
+
+TEST_F(OrdinaryOutputs, a_misspelt_name_in_fields_rules_out_a_pass) {
+  first_ = second_ = written_as(R"({{"request": "{0}"}})", orders_except());
+  spec_.fields = {"request"};
+  EXPECT_TRUE(judged(first_).starts_with("holds"));
+  spec_.fields = {"request", "totl"};
+  EXPECT_EQ(judged(first_), "waived, not judged");
+  EXPECT_TRUE(mentions(waiver_, "no result has `totl`")) << waiver_;
+}
+
+TEST_F(OrdinaryOutputs, input_that_reached_no_queue_rules_out_a_pass) {
+  first_ = second_ = written_as(R"({{"request": "{0}"}})", orders_except());
+  failed_ = 0;
+  const ResultTexts rest(first_.begin() + 1, first_.end());
+  EXPECT_TRUE(judged(rest).starts_with("holds"));
+  error_ = R"(exited with code 1 ("the message was routed to no queue"))";
+  EXPECT_TRUE(judged(rest).starts_with("waived"));
+  EXPECT_TRUE(mentions(waiver_, "1 input record to no queue")) << waiver_;
+}
+
+TEST_F(OrdinaryOutputs, equal_messages_may_be_missing_after_their_reader_has_reconnected) {
+  first_ = second_ = written_as(R"({{"customer": {1}}})", orders_except());
+  spec_.from = "orders";
+  const ResultTexts fewer(first_.begin() + 1, first_.end());
+  EXPECT_EQ(judged(fewer), "violated, 1 lost");
+  ledger_.emplace_back().kind = "partition";
+  EXPECT_EQ(judged(fewer), "waived, 1 lost");
 }
 
 TEST_F(OrdinaryOutputs, too_few_equal_rows_fail_and_equal_counts_prove_nothing) {

@@ -8,6 +8,7 @@
 #include "real/services/http_routes.h"
 #include "real/services/queue_output.h"
 #include "real/services/row_selection.h"
+#include "scenarios/text/request_text.h"
 
 namespace wavetank::real {
 namespace {
@@ -25,6 +26,25 @@ TEST(Templates, a_value_is_escaped_as_the_content_type_needs) {
   EXPECT_EQ(filled_body("{number} {text}", record), "7 a\"b&<c\n");
   EXPECT_EQ(filled_body("[{1}, {2}, {3}]", "o-1,12.5,007"), R"(["o-1", 12.5, "007"])");
   EXPECT_EQ(syntax_of_content_type(" Application/LD+JSON; charset=utf-8"), TemplateSyntax::kJson);
+}
+
+TEST(Templates, a_field_can_be_a_list_or_the_whole_record) {
+  const std::string record = R"({"order": {"items": [1, 2]}})";
+  EXPECT_EQ(filled_body(R"({"args": {order.items}, "all": {value}})", record),
+            R"({"args": [1,2], "all": )" + record + "}");
+}
+
+TEST(Templates, the_secrets_of_a_form_and_of_xml_are_found) {
+  const auto secrets_in = [](std::string_view body) {
+    std::vector<std::string_view> texts;
+    for (const secrets::SecretPart& part : scenarios::secrets_of_request(body))
+      texts.push_back(body.substr(part.begin, part.size));
+    return texts;
+  };
+  EXPECT_EQ(secrets_in("vote={2}&sig=abc123"), std::vector<std::string_view>{"abc123"});
+  EXPECT_EQ(secrets_in("<a><id>{id}</id><size>7</size><password>abc123</password></a>"),
+            std::vector<std::string_view>{"abc123"});
+  EXPECT_TRUE(secrets_in(R"({"link": "a=b?c=d"})").empty());
 }
 
 TEST(Templates, the_fields_of_a_form_are_decoded_and_replaced_in_place) {
@@ -48,6 +68,9 @@ TEST(HttpRoutes, the_first_route_that_matches_answers) {
   EXPECT_EQ(reply("GET /users/1?full=1"), "200 all");
   EXPECT_EQ(reply("GET /users/1?page=2"), "200 some");
   EXPECT_EQ(reply("POST /users/1"), "404 none");
+  EXPECT_TRUE(is_lookup(endpoint, {.key = "GET /users/1"}));
+  EXPECT_FALSE(is_lookup(endpoint, {.key = "GET /notify"}));
+  EXPECT_FALSE(is_lookup(endpoint, {.key = "POST /[a]"}));
   EXPECT_EQ(reply("PUT /[a]"), "201 7");
   EXPECT_EQ(reply("PUT /a"), "404 none");
   for (const char* text : {"", "/users 200", "GET users 200", "GET /users", "GET /users 99"})
