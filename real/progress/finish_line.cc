@@ -54,7 +54,8 @@ FinishLine::Step FinishLine::next(const FinishEvidence& evidence) {
   const Time silent = std::max(quiet_since, evidence.failures_noticed) + evidence.silence;
   if (now < silent) return terms_.interim ? once(Step::kEndIfRight, quiet_since) : Step::kWait;
   // Without committed offsets, nothing shows that missing output will not come.
-  const Duration patience = evidence.has_offsets ? terms_.missing_within : terms_.converge_within;
+  const Duration patience =
+      evidence.has_offsets ? terms_.missing_within : terms_.awaited_within.value_or(terms_.converge_within);
   if (!obstacle && now >= std::max(std::max(silent, evidence.reconnected) + patience, evidence.excused_until))
     return Step::kEnd;
   const Step step = once(Step::kEndIfComplete, quiet_since);

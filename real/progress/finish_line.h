@@ -17,6 +17,8 @@ struct FinishTerms {
   /// next input makes up for a missed commit.
   bool interim = false;
   Duration commit_period = {};  ///< of the runs without faults; only if `interim`
+  /// For output that is missing where no offsets are committed, in place of `converge_within`.
+  std::optional<Duration> awaited_within = {};
 };
 
 /// What is known at the time of one survey.

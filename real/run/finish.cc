@@ -49,8 +49,7 @@ FinishEvidence gather_evidence(Deployment& deployment, const FinishTerms& terms)
           .progress = deployment.progress(),
           .obstacle = obstacle,
           .still_commits = obstacle && has_committed_since(record, terms.healed, obstacle->node),
-          .has_offsets = site.setup.requests.empty() && !survey.offsets.empty() &&
-                         all_programs_commit(site.activity(), survey) && !may_have_outbox(record, site.setup),
+          .has_offsets = has_offsets(site, survey),
           .last_activity = std::max(site.silence.last_result(), site.activity().last_change()),
           .failures_noticed = std::max(failures_noticed(site), delivered),
           // An input that pauses makes the intervals of the run itself meaningless.
@@ -60,10 +59,9 @@ FinishEvidence gather_evidence(Deployment& deployment, const FinishTerms& terms)
           .reconnected = site.cluster.half_open().last_closed()};
 }
 
-/// A completed checkpoint shows as much as committed offsets do, and `settle` already covers a further one.
+/// `settle` already covers a further checkpoint.
 FinishEvidence with_checkpoints(FinishEvidence evidence, const Site& site) {
   if (!site.activity().tracker().job().takes_checkpoints) return evidence;
-  evidence.has_offsets = true;
   evidence.silence = std::max(site.setup.settle, site.silence.needed(0_s, 0_s));
   return evidence;
 }
@@ -93,6 +91,12 @@ bool may_have_outbox(const Record& record, const Setup& setup) {
   return (stores > 0 || std::ranges::any_of(record.streams, holds_rows)) &&
          (stores > 1 || std::ranges::any_of(setup.roles, is_endpoint) ||
           std::ranges::find(record.exchanges, Operation::kWrite, operation_of) != record.exchanges.end());
+}
+
+bool has_offsets(Site& site, const ProgressSurvey& survey) {
+  return site.activity().tracker().job().takes_checkpoints ||
+         (site.setup.requests.empty() && !survey.offsets.empty() && all_programs_commit(site.activity(), survey) &&
+          !may_have_outbox(site.recorder.record(), site.setup));
 }
 
 DataVerdict await_finish(Deployment& deployment, const FinishTerms& terms,

@@ -20,6 +20,8 @@ Time last_delayed_delivery(const Record& record);
 /// Whether results can wait in a store on their way to a topic or to another service, as in an outbox. Committed
 /// offsets then do not show that they have been sent.
 bool may_have_outbox(const Record& record, const Setup& setup);
+/// Whether committed offsets, or an engine's checkpoints, show when the application has written all that it will.
+bool has_offsets(Site& site, const ProgressSurvey& survey);
 
 /// Returns the last judgement. The record then has its streams and its ending. `each_round` is called before every
 /// survey, and is told whether only missing output is being waited for.

@@ -20,20 +20,28 @@ void PartialRun::stop_input() {
   site_.recorder.record().ending.input_ended = site_.now();
 }
 
-InterimVerdict PartialRun::settle(Time healed, Duration backoff) {
-  stop_input();
-  const FinishTerms terms{.healed = healed,
-                          .input_stopped = site_.now(),
-                          .converge_within = converge_within_,
-                          .kafka_within = converge_within_ * 3,  // a broker can take long to start on a busy machine
-                          .missing_within = backoff,             // finish() and a confirmation wait longer
-                          .interim = true,
-                          .commit_period = commit_period_};
-  const DataVerdict data = await_finish(deployment_, terms);
-  judged_result_ = site_.silence.last_result();
+InterimVerdict PartialRun::verdict_with(const DataVerdict& data) {
   const Record& record = site_.recorder.record();
   const std::optional<Obstacle> obstacle = final_obstacle(record, site_.activity());
   return {data, obstacle, obstacle && record.ending.survey.input_complete ? damage_so_far() : std::nullopt};
+}
+
+InterimVerdict PartialRun::settle(Time healed, Duration backoff, bool hurries) {
+  constexpr Duration kHurriedWait = 3_s;
+  stop_input();
+  FinishTerms terms{.healed = healed,
+                    .input_stopped = site_.now(),
+                    .converge_within = converge_within_,
+                    .kafka_within = converge_within_ * 3,  // a broker can take long to start on a busy machine
+                    .missing_within = backoff,             // finish() and a confirmation wait longer
+                    .interim = true,
+                    .commit_period = commit_period_};
+  if (hurries) terms.awaited_within = kHurriedWait + backoff;
+  InterimVerdict verdict = verdict_with(await_finish(deployment_, terms));
+  judged_result_ = site_.silence.last_result();
+  verdict.is_early = hurries && !verdict.obstacle && verdict.data.missing > 0 &&
+                     !has_offsets(site_, site_.recorder.record().ending.survey);
+  return verdict;
 }
 
 std::string PartialRun::await_late_results() {
@@ -43,19 +51,19 @@ std::string PartialRun::await_late_results() {
   return deployment_.judge(true).violation;
 }
 
-DataVerdict PartialRun::finish(Duration backoff, double speed, bool sends_rest) {
+InterimVerdict PartialRun::finish(Duration backoff, double speed, bool sends_rest) {
   constexpr Duration kInputPoll = 200_ms;
   const Time backoff_ends = site_.now() + backoff;
   deployment_.input().set_speed(speed);
   site_.pause(kFullFlow);
   while (sends_rest && !site_.setup.generated_input && !deployment_.input().is_exhausted()) site_.pause(kInputPoll);
   stop_input();
-  return await_finish(deployment_,
-                      {.healed = site_.now(),
-                       .input_stopped = site_.now(),
-                       .converge_within = converge_within_,
-                       .kafka_within = converge_within_,
-                       .missing_within = site_.setup.failure_timeout + std::max(backoff_ends - site_.now(), 0_s)});
+  return verdict_with(await_finish(
+      deployment_, {.healed = site_.now(),
+                    .input_stopped = site_.now(),
+                    .converge_within = converge_within_,
+                    .kafka_within = converge_within_,
+                    .missing_within = site_.setup.failure_timeout + std::max(backoff_ends - site_.now(), 0_s)}));
 }
 
 Record PartialRun::record_so_far() {

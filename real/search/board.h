@@ -26,6 +26,9 @@ class TrialBoard {
   /// While the cores are overloaded, runs begin only trials that mostly wait.
   void set_overloaded(bool overloaded) const { shared_->overloaded = overloaded; }
   bool is_overloaded() const { return shared_->overloaded; }
+  /// Once a missing result has come after all, it is cheaper to wait for the next one than to end its run.
+  void note_late_result() const { shared_->has_late_results = true; }
+  bool has_late_results() const { return shared_->has_late_results; }
 
   /// A trial that has only been begun is reported as kNotTried, so that it is known if its run dies.
   void report(uint64_t run, const TrialOutcome& outcome) const;
@@ -35,6 +38,7 @@ class TrialBoard {
  private:
   struct Shared {
     std::atomic<bool> overloaded;
+    std::atomic<bool> has_late_results;
     std::array<std::atomic<bool>, kMostTrials> claimed;
   };
 

@@ -70,7 +70,7 @@ class Campaign {
       attempt(trials[std::min(i, trials.size() - 1)], outcome);
       if (can_go_on(outcome)) continue;
       if (partial_.has_lasting_duplicates()) return partial_.record_so_far();
-      finish();
+      if (!has_finished_) finish();
       return deployment_.snapshot();
     }
     return std::nullopt;
@@ -103,24 +103,26 @@ class Campaign {
     if (outcome.state == State::kFailed) accept_if_known(outcome);
     if (outcome.state != State::kFailed) return context_.board.report(token_, outcome);
     const bool kept = context_.spool.add(outcome.trial, partial_.record_so_far()).has_value();
-    outcome.proven = kept && !shortcuts_.any_taken() && partial_.has_lasting_duplicates();
+    outcome.proven =
+        kept && !shortcuts_.any_taken() && (has_finished_ ? !outcome.stuck : partial_.has_lasting_duplicates());
     context_.board.report(token_, outcome);
     if (outcome.proven || shortcuts_.any_taken()) return;
-    const DataVerdict found = finish();
-    const std::optional<Obstacle> obstacle = final_obstacle(record(), site_.activity());
+    const InterimVerdict last = finish();
+    const std::optional<Obstacle>& obstacle = last.obstacle;
     const bool still_stuck = outcome.stuck && obstacle && !obstacle->is_outage() && !obstacle->only_commits;
-    outcome.proven = (obstacle ? still_stuck || partial_.damage_so_far().has_value() : !found.violation.empty()) &&
+    outcome.proven = (obstacle ? still_stuck || partial_.damage_so_far().has_value() : !last.data.violation.empty()) &&
                      context_.spool.add(outcome.trial, deployment_.snapshot()).has_value();
     if (outcome.proven) context_.board.report(token_, outcome);
   }
 
-  DataVerdict finish() {
-    real_waiting_ = true;
+  InterimVerdict finish() {
+    real_waiting_ = has_finished_ = true;
     return partial_.finish(backoff());
   }
 
   /// A result that comes after a trial's verdict shows in the next one. The last trial has none after it.
   void judge_late_results(TrialOutcome& last) {
+    has_finished_ = false;
     last.reason = partial_.await_late_results();
     last.state = State::kFailed;
     if (!last.reason.empty()) report(last);
@@ -165,6 +167,7 @@ class Campaign {
     site_.annotate(kNoNode, "next: " + trial.description);
     shortcuts_.take_saved();
     real_waiting_ = trial.real_waiting || replaying_;
+    has_finished_ = false;
     const Random random = Random(token_).child(outcome.trial);
     const faults::FaultPlan plan =
         faults::expand({shifted(trial.faults, began - Time{})}, site_.setup.roster, 0_s, random);
@@ -216,7 +219,10 @@ class Campaign {
 
   /// Stops the input, waits until the application has finished, and enters the verdict.
   void settle(Time healed, TrialOutcome& outcome) {
-    const InterimVerdict verdict = partial_.settle(healed, backoff());
+    const bool hurries = injector_ != nullptr && !context_.board.has_late_results();
+    InterimVerdict verdict = partial_.settle(healed, backoff(), hurries);
+    if (verdict.is_early) verdict = finish();
+    if (has_finished_ && verdict.data.missing == 0) context_.board.note_late_result();
     outcome.stuck = verdict.obstacle && !verdict.damage;
     verdict_in_campaign(verdict.data, verdict.obstacle, verdict.damage).enter_into(outcome);
   }
@@ -249,6 +255,7 @@ class Campaign {
   faults::Injector* injector_ = nullptr;    // of the latest trial
   size_t first_entry_ = 0;                  // of its faults in the record's ledger
   bool real_waiting_ = false;
+  bool has_finished_ = false;  // the latest trial has ended as an ordinary run does
 };
 
 Result<Bytes> in_campaign(const SearchContext& context, ClusterShape shape, uint64_t seed,

@@ -31,8 +31,12 @@ void Shortcuts::poll(bool enabled) {
   const ProcessCluster& cluster = site_.cluster;
   for (NodeId node = 0; enabled && node < cluster.nodes().size(); ++node)
     if (cluster.has_shut_down(node) && cluster.state(node) == NodeState::kUp && cluster.next_call() != Time::never() &&
-        cluster.next_call() > site_.now() + kShortestWait)
-      skip(cluster.next_call() - site_.now() - kShortestWait);
+        cluster.next_call() > site_.now() + kShortestWait) {
+      // An earlier restart is as real as a later one, so this needs no confirmation.
+      const Duration rest_of_grace = cluster.next_call() - site_.now() - kShortestWait;
+      site_.cluster.skip(rest_of_grace);
+      saved_ += rest_of_grace;
+    }
 }
 
 }  // namespace wavetank::real

@@ -21,6 +21,7 @@ class Shortcuts {
   void poll(bool enabled);
   /// The waiting that was saved since the last call.
   Duration take_saved() { return std::exchange(saved_, {}); }
+  /// Whether an adapter has cut short a wait that a client's own timers could have ended otherwise.
   bool any_taken() const { return any_taken_; }
 
   Site& site() const { return site_; }

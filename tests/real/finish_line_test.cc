@@ -11,8 +11,13 @@ namespace wavetank::real {
 namespace {
 
 /// What the rule asks for, and in which second, if output stays missing. The silence is 2 s.
-std::string finish_transcript(bool interim, const std::function<void(int64_t second, FinishEvidence&)>& observe) {
-  FinishLine line({.converge_within = 20_s, .kafka_within = 60_s, .missing_within = 5_s, .interim = interim});
+std::string finish_transcript(bool interim, const std::function<void(int64_t second, FinishEvidence&)>& observe,
+                              std::optional<Duration> awaited_within = {}) {
+  FinishLine line({.converge_within = 20_s,
+                   .kafka_within = 60_s,
+                   .missing_within = 5_s,
+                   .interim = interim,
+                   .awaited_within = awaited_within});
   std::string text;
   for (int64_t second = 0; second < 200; ++second) {
     FinishEvidence evidence{.at = Time{} + 1_s * second, .silence = 2_s};
@@ -59,6 +64,7 @@ TEST(FinishLine, without_a_group_it_waits_for_the_failure_timeout_and_longer_for
     now.failures_noticed = Time{} + 10_s;
   };
   EXPECT_EQ(finish_transcript(false, groupless), "12 complete? 32 end");
+  EXPECT_EQ(finish_transcript(false, groupless, 3_s), "12 complete? 15 end");
 }
 
 TEST(FinishLine, progress_extends_the_deadline_and_endless_output_does_not) {
