@@ -80,7 +80,7 @@ std::string relation_to(const scenarios::Reproduction& kept, const real::Experim
       kept.host, real::host_facts({experiment.setup(), options.kafka}, !options.minimal_environment, trace.host_files));
   if (kept.host.empty() || names.empty())
     return same_steps ? "This is exactly the run that the reproducer recorded."
-                      : start + "the scenario or something that it does not record differs.";
+                      : start + "a program, the scenario or the machine has changed, as it has after a fix.";
   if (names.size() > kMostNamed) {
     names[kMostNamed - 1] = fmt::format("and {} more", names.size() - kMostNamed + 1);
     names.resize(kMostNamed);

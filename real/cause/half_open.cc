@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "env/text.h"
 #include "real/cause/known_patterns.h"
 #include "real/cause/story.h"
 
@@ -58,23 +59,33 @@ scenarios::FailureCause cause_of_hang(const Calls& calls, const HalfOpenConnecti
       .as(kHalfOpenConnection);
 }
 
+/// A sentence on a dead connection that a service still has open. A service that `story` names comes first.
+std::string held_by_server(const Calls& calls, const std::string& story) {
+  const Record& record = calls.record();
+  const HalfOpenConnection* held = nullptr;
+  for (const HalfOpenConnection& each : record.header.half_open)
+    if (each.closed == Time::never() && record.header.nodes[each.node].kind() == NodeKind::kService &&
+        (held == nullptr || (!mentions(story, calls.name(held->node)) && mentions(story, calls.name(each.node)))))
+      held = &each;
+  if (held == nullptr) return {};
+  return fmt::format(
+      " {} still had a dead connection of {} open, and with it any lock of that session and any input that it sent "
+      "there. {}",
+      calls.name(held->node), calls.name(held->peer), end_of_wait_sentence(record, *held));
+}
+
 }  // namespace
 
 void explain_half_open(const Calls& calls, const std::vector<DamagedResult>& damaged,
                        std::vector<scenarios::FailureCause>& causes) {
   const Record& record = calls.record();
   std::optional<scenarios::FailureCause> hang;
-  std::string held_by_server;
   for (const HalfOpenConnection& connection : record.header.half_open) {
     if (connection.closed != Time::never()) continue;
     const Exchange* const last = last_call_before(record, connection);
     const bool has_work = !record.input.empty() && record.input.back().sent > connection.since;
     if (!hang && has_work && last != nullptr && record.header.nodes[connection.node].is_program())
       hang = cause_of_hang(calls, connection, *last);
-    if (held_by_server.empty() && record.header.nodes[connection.node].kind() == NodeKind::kService)
-      held_by_server = fmt::format(
-          " {} still had a dead connection of {} open, and with it any lock of that session. {}",
-          calls.name(connection.node), calls.name(connection.peer), end_of_wait_sentence(record, connection));
   }
   const bool only_losses = std::ranges::all_of(damaged, may_wait_behind);
   std::optional<size_t> merged;
@@ -85,7 +96,7 @@ void explain_half_open(const Calls& calls, const std::vector<DamagedResult>& dam
     const bool is_unexplained = cause.pattern == kUnknownCause.name || cause.pattern == kUndeliveredAfterRestart.name ||
                                 cause.pattern == kStuckProgram.name || cause.pattern == kUnawaitedWrite.name;
     if (!hang || !(is_unexplained || is_stall)) {
-      if (cause.pattern == kUnknownCause.name) cause.story += held_by_server;
+      if (cause.pattern == kUnknownCause.name) cause.story += held_by_server(calls, cause.story);
       continue;
     }
     scenarios::FailureCause named = *hang;

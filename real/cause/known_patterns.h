@@ -163,7 +163,8 @@ inline constexpr Pattern kRemovedOnDelivery{
     kEarlyAcknowledgement.name,
     "A consumer ended with an input that it had not acknowledged, and that never came again",
     "Keep an input at its source until its result is written: replace a pop by a move to a list of work in progress, "
-    "turn off `auto_ack`, and let a new process take over what a dead one held. If the service delivers it again only "
+    "turn off `auto_ack`, and let a new process take over what a dead one held. An input can then come twice, so make "
+    "the write idempotent, and check that with `guarantee: exactly_once`. If the service delivers it again only "
     "after a timeout, raise `expect.converge_within` beyond that."};
 inline constexpr Pattern kStrandedAtDeploy{
     "stranded-at-deploy", "The version that took over never got an input that the other had not acknowledged",

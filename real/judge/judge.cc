@@ -22,6 +22,7 @@
 #include "real/judge/strict.h"
 #include "real/judge/unknown_calls.h"
 #include "real/progress/exits.h"
+#include "real/run/real_keys.h"
 #include "scenarios/run/accounting_check.h"
 #include "scenarios/run/assessment.h"
 #include "scenarios/run/consumer_evidence.h"
@@ -269,8 +270,13 @@ scenarios::RunResult judge(const OutputJudge& experiment, const Record& record, 
   if (!data) return set_up_failure(scenario, header.seed, data.error());
   const OutputJudgement& output = data->output;
   judge_exits(scenario, run.real->exits.size(), run);
-  const TimedRun timing{output.times, run.ledger, ending.input_ended,
-                        ending.ended, !obstacle,  &output.times_without_faults};
+  const TimedRun timing{output.times,
+                        run.ledger,
+                        ending.input_ended,
+                        ending.ended,
+                        !obstacle,
+                        &output.times_without_faults,
+                        pace_of(scenario).given()};
   measure_times(scenario, timing, output.missing == 0 && !run.counts.unread, run);
   if (output.missing > 0 && !obstacle && run.consumer)
     run.caveats.emplace_back("Recovery time, output gap and latency cover only the results that came.");

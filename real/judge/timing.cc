@@ -52,7 +52,11 @@ faults::ConsumerView consumer_view(const TimedRun& run) {
     if (results.empty()) continue;
     faults::GapMeter gaps(sink);
     gaps.begin_at(std::ranges::min(results, {}, &ResultTimes::due).due);
-    for (const ResultTimes& result : results) {
+    std::vector<Time> first_due(results.size() + 1, Time::never());  // among the results from each on
+    for (size_t i = results.size(); i-- > 0;) first_due[i] = std::min(first_due[i + 1], results[i].due);
+    for (size_t i = 0; i < results.size(); ++i) {
+      const ResultTimes& result = results[i];
+      if (run.is_paced) gaps.begin_at(std::max(gaps.since(), std::min(first_due[i], result.seen)));
       latencies.add(std::max(result.seen - result.due, 0_s));
       gaps.add(result.seen);
     }

@@ -26,6 +26,7 @@ struct TimedRun {
   Time ended;
   bool converged = true;
   const SinkTimes* without_faults = nullptr;  ///< of a reference run, which may lack some sinks
+  bool is_paced = false;  ///< Wavetank pauses the input, so a silence counts only while a result is due
 };
 
 faults::ConsumerView consumer_view(const TimedRun& run);

@@ -176,6 +176,8 @@ void BranchSearch::take_run(size_t index, const BatchEntry& entry, RealOutcome r
   outcome.length = healed - began;
   outcome.orders = orders_in(*run.record, began);
   context_.note_if_passed(outcome);
+  if (outcome.state == State::kFailed)
+    context_.show_status(fmt::format("A branch has failed: {}. Any earlier faults go first.", trial.description));
   const bool has_passed = outcome.state == State::kPassed;
   tried_[index] = {std::move(outcome), has_passed ? std::nullopt : std::optional(std::move(run))};
 }

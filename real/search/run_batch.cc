@@ -54,7 +54,7 @@ RunBatch::RunBatch(SearchContext& context, std::vector<BatchEntry> entries, bool
 }
 
 /// A group that would keep one core busy for longer than the others take is cut into parts. Entries with the same first
-/// fault stay together, because they may share it. The jobs with the earliest entries come first.
+/// fault stay together, because they may share it.
 void RunBatch::plan_jobs() {
   std::map<std::string, std::vector<size_t>> groups;
   for (size_t entry = 0; entry < entries_.size(); ++entry)
@@ -77,7 +77,6 @@ void RunBatch::plan_jobs() {
       parts[place++ * parts.size() / group.size()].push_back(entry);
     for (std::vector<size_t>& part : parts) std::ranges::sort(waiting_.emplace_back(std::move(part)));
   }
-  std::ranges::sort(waiting_);
 }
 
 void RunBatch::end_before(size_t entry) {
@@ -119,6 +118,7 @@ void RunBatch::start_job(std::vector<size_t> entries, const Take& take) {
 void RunBatch::take_refusal(const Job& job, const BranchedRun::Ending& ending) {
   for (PlanGroup group : ending.refused) {
     for (size_t& each : group) each = job.entries[each];
+    std::ranges::sort(group);
     waiting_.push_front(std::move(group));
   }
   ++context_.refusals;
@@ -170,6 +170,8 @@ void RunBatch::run(const Take& take, const std::function<bool()>& goes_on) {
            static_cast<ptrdiff_t>(wanted_);
   };
   while (has_open() && !context_.is_interrupted() && goes_on()) {
+    // A failure is confirmed only after all earlier entries, so those go first, also after a refusal.
+    std::ranges::sort(waiting_);
     while (!pool_.full() && !waiting_.empty()) {
       std::vector<size_t> next = std::move(waiting_.front());
       waiting_.pop_front();

@@ -42,6 +42,14 @@ TEST(RealTiming, a_recovery_runs_from_its_fault_until_the_backlog_is_written) {
   EXPECT_EQ(consumer_view(run).latency.max, 8_s);
 }
 
+TEST(RealTiming, a_pause_of_a_paced_input_is_no_output_gap) {
+  const SinkTimes sinks{{"out", {{second(1), second(1), second(1)}, {second(60), second(62), second(62)}}}};
+  TimedRun run{sinks, {}, second(60), second(63)};
+  EXPECT_EQ(consumer_view(run).longest_gap.length, 61_s);
+  run.is_paced = true;
+  EXPECT_EQ(consumer_view(run).longest_gap.length, 2_s);
+}
+
 TEST(RealTiming, an_open_transaction_that_hides_written_output_is_an_outage) {
   const SinkTimes sinks = steady_output({Time{}, Time{}}, {second(20), second(40)});
   const std::vector ledger{hit_at("crash", 20)};
