@@ -103,7 +103,7 @@ if(engine IN_LIST modules_of_the_tester OR systems_keys IN_LIST modules_of_the_t
 endif()
 wavetank_compile(stand_in REUSE_FROM env)
 target_compile_options(stand_in PRIVATE ${wavetank_cold_options})
-foreach(name answer branch_search ci deploy whole_search)
+foreach(name answer branch_search ci deploy input_options whole_search)
   add_test(NAME real.${name} COMMAND python3 tests/stand_in/${name}_test.py $<TARGET_FILE:stand_in>
            WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
   set_tests_properties(real.${name} PROPERTIES TIMEOUT 600 COST 50 LABELS real)

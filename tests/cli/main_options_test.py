@@ -94,7 +94,8 @@ class MainOptionsTest(unittest.TestCase):
         self.assertEqual(json.loads((self.folder / "again.json").read_text())["runs"][0]["digest"], worst["digest"])
 
     def test_list_all_has_more_scenarios(self):
-        self.assertGreater(len(self.wavetank("list --all").splitlines()), len(self.wavetank("list").splitlines()))
+        self.assertNotIn("zookeeper-stale-read", self.wavetank("list"))
+        self.assertIn("zookeeper-stale-read", self.wavetank("list --all"))
 
     def test_report_timeline_adds_the_events_of_a_failing_run(self):
         self.results("run job.yaml --seed 1 --set expect.output_gap=1s", code=1)
@@ -106,14 +107,16 @@ class MainOptionsTest(unittest.TestCase):
         short, long = (subprocess.run([BINARY, *words.split()], cwd=self.folder, capture_output=True, text=True,
                                       check=False) for words in (tune, f"{tune} --verbose"))
         self.assertIn(short.returncode, (0, 6), short.stderr)
-        self.assertGreater(len(long.stdout), len(short.stdout))
+        self.assertNotIn("\nCandidates\n", short.stdout)
+        self.assertIn("\nCandidates\n", long.stdout)
 
     def test_history_ignores_a_change_below_its_noise_floor(self):
         for build, workers in (("slow", 1), ("quick", 2)):
             self.results(f"run job.yaml --seeds 12 --set cluster.workers.count={workers}")
             self.wavetank(f"history add results.json --db history.sqlite --build {build}")
         show = "history show --db history.sqlite"
-        self.assertGreater(len(self.wavetank(show)), len(self.wavetank(f"{show} --noise-floor 100%")))
+        self.assertIn("faster recovery", self.wavetank(show))
+        self.assertNotIn("faster recovery", self.wavetank(f"{show} --noise-floor 100%"))
 
     def test_a_flink_job_must_be_a_jar_or_a_script(self):
         (self.folder / "orders.jsonl").write_text('{"id": 1}\n')

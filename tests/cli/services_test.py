@@ -109,7 +109,8 @@ class ServicesTest(unittest.TestCase):
         lost = "{at: 0s, drop: {link: store-1 -> store-2, type: service.write, nth: 10}, for: 3s}"
         run = self.last_run(1, CLUSTER, f"faults=[{lost}]")
         self.assertEqual(self.count(run, "lost"), 3)
-        self.assertEqual(self.links_with_inputs(run)["store-1", "store-2"], list(range(10)))
+        # The record also has the two writes that followed the dropped one into the silenced connection.
+        self.assertEqual(self.links_with_inputs(run)["store-1", "store-2"], list(range(12)))
 
     def test_a_partition_holds_back_the_traffic_between_members_in_wall_time(self):
         run = self.last_run(0, CLUSTER, "faults=[{at: 300ms, partition: [store-1, store-2], for: 2500ms}]",

@@ -43,6 +43,12 @@ class KafkaTest(unittest.TestCase):
         self.assertGreater(run["accounting"]["input"], 30)
         self.assertEqual(run["accounting"]["delivered"], run["accounting"]["input"])
 
+    def test_calibration_writes_a_scenario_with_the_measured_load(self):
+        self.wavetank(0, ["workload.duration=3s", "faults=[]"], "--calibrate", "copy.yaml")
+        self.assertNotIn("busy:", SCENARIO.read_text())
+        self.assertIn("busy:", (self.folder / "copy.yaml").read_text())
+        subprocess.run([PROGRAM, "validate", "copy.yaml"], cwd=self.folder, capture_output=True, check=True)
+
     def test_a_partition_stalls_the_output_and_breaks_a_limit(self):
         self.wavetank(1, ["faults=[{at: 2s, partition: [workers], for: 4s}]", "expect.output_gap=3s"])
         verdicts = {one["invariant"]: one["verdict"] for one in self.result()["findings"]}
