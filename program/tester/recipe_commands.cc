@@ -15,7 +15,7 @@
 #include "program/tester/real_runs.h"
 #include "real/application/without_kafka.h"
 #include "real/flink/job.h"
-#include "real/run/real_keys.h"
+#include "real/real_keys.h"
 #include "real/services/recipe_installation.h"
 
 namespace wavetank::cli {

@@ -1,5 +1,5 @@
 // Chooses between the keys of an application and those of a job.
-#include "real/run/real_keys.h"
+#include "real/real_keys.h"
 
 #include "real/run/model_jobs.h"
 #include "real/spec/application.h"

@@ -28,7 +28,7 @@ enum class Departure : uint8_t {
   kAbandonedWrite,            ///< did not succeed, and its input was neither retried nor delivered again
   kStuck,                     ///< a live program never returned to a server
   kUnconfirmedWrite,          ///< a caller got its reply before a service had answered the write
-  kRedelivered,               ///< by a service, and its result was written again
+  kRedelivered,               ///< and its result was written again
   kResent,                    ///< to a service, after a write that got no reply
   kServiceLostPower,          ///< and with it a write that it had answered
   kServiceForgot,             ///< a write that it had answered, in a restart or a failover

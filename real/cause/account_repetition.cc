@@ -213,8 +213,11 @@ class RepetitionAccount {
   }
 
   bool is_copy() const { return damage_.result.kind == DamagedResult::Kind::kDuplicated; }
+  /// Kafka's patterns name a repeated write that the record shows. They cannot name one into a file.
   Departure redelivery() const {
-    return again_.is_inferred() && !again_.of_call && is_copy() ? Departure::kRedelivered : Departure::kOther;
+    const bool is_unseen_write = second_.write == nullptr && !around_.runs_job();
+    const bool has_own_pattern = !again_.is_inferred() && !is_unseen_write;
+    return !has_own_pattern && !again_.of_call && is_copy() ? Departure::kRedelivered : Departure::kOther;
   }
 
   const DamageCase& damage_;

@@ -22,7 +22,7 @@
 #include "real/judge/strict.h"
 #include "real/judge/unknown_calls.h"
 #include "real/progress/exits.h"
-#include "real/run/real_keys.h"
+#include "real/real_keys.h"
 #include "scenarios/run/accounting_check.h"
 #include "scenarios/run/assessment.h"
 #include "scenarios/run/consumer_evidence.h"

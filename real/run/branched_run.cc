@@ -7,7 +7,7 @@
 #include "env/check.h"
 #include "real/host/shared_value.h"
 #include "real/judge/judge.h"
-#include "real/run/real_keys.h"
+#include "real/real_keys.h"
 #include "real/run/run_secrets.h"
 #include "supervisor/supervisor.h"
 

@@ -15,12 +15,12 @@
 #include "faults/rolling_deploy.h"
 #include "real/judge/review.h"
 #include "real/progress/input_failure.h"
+#include "real/real_keys.h"
 #include "real/run/deployment.h"
 #include "real/run/finish.h"
 #include "real/run/machines.h"
 #include "real/run/pacer.h"
 #include "real/run/partial_run.h"
-#include "real/run/real_keys.h"
 #include "scenarios/run/trace/overview.h"
 #include "scenarios/run/world/run_driver.h"
 

@@ -4,7 +4,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cctype>
 
 #include "real/run/finish.h"
 #include "real/run/model_jobs.h"
@@ -66,7 +65,6 @@ void add_trial(const Trial& trial, Duration start, scenarios::Scenario& scenario
   scenario.faults.faults = shifted(trial.faults, start);
   scenario.name = scenarios::as_scenario_name(fmt::format("{} {}", scenario.name, trial.faults.back().kind));
   scenario.summary = trial.description + ".";
-  scenario.summary.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(scenario.summary.front())));
 }
 
 /// With few digits, so that a reproducer is readable.

@@ -3,7 +3,7 @@
 
 #include <optional>
 
-#include "real/run/real_keys.h"
+#include "real/real_keys.h"
 #include "real/search/timeouts.h"
 #include "real/search/trial.h"
 #include "scenarios/scenario.h"
