@@ -239,11 +239,14 @@ std::string render_searches(const Contents& contents, const TerminalOptions& opt
   text += sentence_lines(known_failure_sentences(suite), options);
   text += changes_text(contents, options) + wrapped(options.remark, options.width());
   if (is_interrupted_after_failure(suite)) text += sentence_lines({kInterruptedAfterFailure}, options);
-  if (!options.verbose && failures.empty() && printed.empty())
+  const bool has_failed = !failures.empty() || !printed.empty();
+  if (!options.verbose && !has_failed)
     text += ink.faint("--verbose and --html show the table of faults, and what no search tries.") + "\n";
-  for (const scenarios::ScenarioResult& scenario : suite.scenarios)
-    for (const std::string& reason : scenario.reasons)
-      text += wrapped(fmt::format("? {}\n", escape::terminal(reason)), options.width());
+  // What rules out a pass does not matter once the only search has failed.
+  if (options.verbose || !has_failed || suite.real_searches.size() > 1)
+    for (const scenarios::ScenarioResult& scenario : suite.scenarios)
+      for (const std::string& reason : scenario.reasons)
+        text += wrapped(fmt::format("? {}\n", escape::terminal(reason)), options.width());
   const SuiteVerdict verdict = verdict_of(contents);
   return text + ink.toned(verdict.tone, verdict.in_capitals()) + "\n";
 }

@@ -29,7 +29,7 @@ void add_blanks(const Document& document, const Node& node, const std::string& k
   for (const Node::Entry& entry : node.entries) {
     add(entry.key, entry.line, entry.column);
     const std::string name = mentions(entry.key, kBlankOpening) ? "NAME" : entry.key;
-    add_blanks(document, entry.value, key.empty() ? name : key + "." + name, problems);
+    add_blanks(document, entry.value, key.empty() ? name : fmt::format("{}.{}", key, name), problems);
   }
 }
 
