@@ -12,6 +12,7 @@
 
 #include "env/text.h"
 #include "io/config/flink_application.h"
+#include "io/config/syntax.h"
 #include "scenarios/text/command_secrets.h"
 #include "scenarios/text/secret_values.h"
 
@@ -110,6 +111,17 @@ void add_secrets_of_recipe(const scenarios::Node& node, bool in_list, std::vecto
     add_secrets_of_script(node.text, found);
 }
 
+/// A file of several YAML documents is read only line by line, which misses `{name: NAME, value: VALUE}`. Each document
+/// is therefore also read by itself.
+void add_secrets_of_configuration(const std::filesystem::path& file, const std::string& text,
+                                  std::vector<secrets::Secret>& found) {
+  std::ranges::move(secrets::secrets_of_configuration(file, text), std::back_inserter(found));
+  const std::vector<config::TextFile> documents = config::split_documents({file, text}, "---");
+  if (documents.size() == 1) return;
+  for (const config::TextFile& document : documents)
+    std::ranges::move(secrets::secrets_of_configuration(file, document.text), std::back_inserter(found));
+}
+
 /// `file` is the value of a key of the form SecretForm::kFile.
 void add_secrets_of_file(const std::string& key, const std::filesystem::path& file,
                          std::vector<secrets::Secret>& found) {
@@ -119,7 +131,7 @@ void add_secrets_of_file(const std::string& key, const std::filesystem::path& fi
   else if (file.extension() == ".sql" || key.ends_with(".sql"))
     add_secrets_of_sql(text, found);
   else if (file.extension() != ".py")
-    std::ranges::move(secrets::secrets_of_configuration(file, text), std::back_inserter(found));
+    add_secrets_of_configuration(file, text, found);
   if (key.ends_with(".config"))
     for (const std::string& mounted : config::mounted_configurations({file, text}))
       add_secrets_of_file("", mounted, found);
@@ -150,7 +162,7 @@ std::vector<secrets::Secret> secrets_of_configuration_files(const scenarios::Sce
   for (const std::filesystem::path& file : named)
     if (const std::string text = small_text_file(file);
         configurations.contains(file) || is_configuration_file(file, text))
-      std::ranges::move(secrets::secrets_of_configuration(file, text), std::back_inserter(secrets));
+      add_secrets_of_configuration(file, text, secrets);
   return secrets;
 }
 

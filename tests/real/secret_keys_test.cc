@@ -36,7 +36,7 @@ TEST_F(SecretKeys, one_that_is_planted_under_each_such_key_is_hidden) {
 }
 
 TEST_F(SecretKeys, a_variable_that_a_query_uses_is_hidden_in_the_descriptions_of_operators) {
-  save("deployment.yaml", "env: [{name: PEPPER, value: planted-by-hand}]\n");
+  save("deployment.yaml", "kind: Secret\n---\nenv:\n  - {name: PEPPER, value: planted-by-hand}\n");
   scenarios::Scenario scenario(application_kind());
   application_of(scenario)->directory = folder_;
   application_of(scenario)->flink.script = "job.sql";
