@@ -13,6 +13,10 @@ namespace wavetank::real {
 void doubt_dropped_redeliveries(const Record& record, const JudgedOutput& output, const OutputComparison& found,
                                 std::vector<Ruling>& rulings);
 
+/// A restarted broker marks every waiting message as redelivered, so the reader also drops a true duplicate from an
+/// earlier fault. "" if the run cannot have one, or the output allows duplicates.
+std::string hidden_duplicate_doubt(const Record& record, const JudgedOutput& output);
+
 /// A recipe's sender counts a message that reached no queue as failed, but most publishers would have lost it. "" if
 /// the run has no such message.
 std::string unrouted_input_doubt(const Record& record);

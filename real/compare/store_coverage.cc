@@ -9,6 +9,7 @@
 #include <map>
 #include <set>
 
+#include "env/text.h"
 #include "io/records/database.h"
 #include "real/cause/story.h"
 #include "real/record/steps.h"
@@ -92,6 +93,18 @@ bool is_queue_of(const Record& record, const std::string& service, NodeId server
 }
 
 }  // namespace
+
+std::vector<std::string> lookup_caveats(const ApplicationSpec& spec) {
+  const auto answers_lookups = [](const std::string& route) {
+    return is_among(route.substr(0, route.find(' ')), "GET HEAD *");
+  };
+  std::vector<std::string> caveats;
+  for (const ServiceSpec& service : spec.services)
+    if (std::ranges::any_of(service.routes, answers_lookups))
+      caveats.push_back(fmt::format(
+          "A GET or a HEAD that a route of {} answers is taken for a lookup, and is not judged.", service.name));
+  return caveats;
+}
 
 StoreCoverage store_coverage(const ApplicationSpec& spec, const Record& record) {
   const std::vector<RecordedNode>& nodes = record.header.nodes;

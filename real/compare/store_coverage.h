@@ -2,6 +2,7 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "real/record/record.h"
 #include "real/spec/application.h"
@@ -14,5 +15,8 @@ struct StoreCoverage {
 };
 
 StoreCoverage store_coverage(const ApplicationSpec& spec, const Record& record);
+
+/// One for each endpoint whose routes keep calls out of its results.
+std::vector<std::string> lookup_caveats(const ApplicationSpec& spec);
 
 }  // namespace wavetank::real

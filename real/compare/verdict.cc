@@ -117,7 +117,8 @@ class Verdicts {
     if (!self_test.blind_spot.empty())
       finding.waivers.push_back(fmt::format(
           "{}{}{}", name, self_test.can_fail ? kRulesOutPass : " cannot be judged: ", self_test.blind_spot));
-    for (const std::string& doubt : {output.version_doubt, reused_serial_doubt(output.reference, output.observed)})
+    for (const std::string& doubt : {output.version_doubt, reused_serial_doubt(output.reference, output.observed),
+                                     hidden_duplicate_doubt(record_, output)})
       if (!doubt.empty()) finding.waivers.push_back(doubt);
     std::ranges::copy(output.version_caveats, std::back_inserter(run_.caveats));
     std::vector<std::string> parts;
@@ -327,6 +328,7 @@ OutputJudgement judge_by_reference(const ApplicationSpec& spec, const Record& re
   const OutputReview review(spec, record);
   Verdicts verdicts(record, review, caught_up, run);
   for (const JudgedOutput& output : review.outputs()) verdicts.add(output);
+  std::ranges::move(lookup_caveats(spec), std::back_inserter(run.caveats));
   const StoreCoverage stores = store_coverage(spec, record);
   if (!stores.caveat.empty())
     run.caveats.insert(run.caveats.begin(), stores.caveat);  // a summary shows only the first few

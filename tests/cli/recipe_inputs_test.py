@@ -129,6 +129,12 @@ class InputsTest(unittest.TestCase):
         self.assertEqual(self.last_run()["counts"]["output_records"], 20)
 
     @unittest.skipUnless(HAS_NAMESPACES, "needs user namespaces and iproute2")
+    def test_a_restart_after_another_fault_cannot_prove_exactly_once(self):
+        faults = "--set=faults=[{at: 500ms, pause: workers, for: 50ms}, {at: 1200ms, kill: queue, restart_after: 20ms}]"
+        self.assertIn("would look like a redelivery", self.kill_queue(6, "1200ms", faults))
+        self.kill_queue(0, "1200ms", faults, "--set=outputs.done.guarantee=at_least_once")
+
+    @unittest.skipUnless(HAS_NAMESPACES, "needs user namespaces and iproute2")
     def test_a_record_whose_confirmation_was_lost_is_not_sent_again(self):
         self.assertIn("1 request was not acknowledged, of which 1 left results", self.kill_queue(0, "1020ms"))
         self.assertEqual(self.last_run()["counts"]["output_records"], 20)
@@ -146,6 +152,7 @@ class InputsTest(unittest.TestCase):
             self.wavetank(0, "test", "forms.yaml", f"--set=time={time}", "--json=run.json", "--failures", "",
                           "--set=faults=[{at: 100ms, pause: api, for: 50ms}]")
             self.assertEqual(self.last_run()["counts"]["output_records"], 12)
+            self.assertIn("a route of bank answers is taken for a lookup", " ".join(self.last_run()["caveats"]))
 
 
 if __name__ == "__main__":
