@@ -1,4 +1,4 @@
-// The default settings of each engine profile. docs/model/systems/flink.md compares them.
+// The default settings of each engine profile. docs/reference/systems/flink.md compares them.
 #include "engine/config.h"
 
 namespace wavetank::engine {

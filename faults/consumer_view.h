@@ -1,4 +1,5 @@
-// The consumer's view of a run: gaps in committed output and end-to-end latency. docs/results.md defines both.
+// The consumer's view of a run: gaps in committed output and end-to-end latency.
+// docs/reference/results.md defines both.
 #pragma once
 
 #include <cstdint>

@@ -99,7 +99,7 @@ void describe_tune(CLI::App& tune, TuneRequest& own, Request& request, OptionTex
   add_settings(tune, request);
   tune.footer(
       "The scenario's `failures` section sets how often nodes fail. Common metrics: total_cost,\n"
-      "recovery_time.p90, latency.p99, output_gap. docs/model/tuning.md lists all of them.\n"
+      "recovery_time.p90, latency.p99, output_gap. docs/reference/model/tuning.md lists all of them.\n"
       "Kafka Streams and Spark have their own default parameters and objective.\n"
       "\n"
       "Examples:\n"

@@ -330,7 +330,7 @@ class SpecReview {
     else if (location.find(':') < location.find_first_of("/$"))
       add(path, limit,
           "for any other store, give the output a `command` that prints its rows as JSON lines or CSV; "
-          "docs/test/stores.md has recipes");
+          "docs/reference/test/stores.md has recipes");
     else if (shared_path(location).empty())
       add(path, "the output of an earlier run could change the verdict",
           "give a path relative to WAVETANK_SHARED, and let the application write there");

@@ -42,7 +42,7 @@ struct Recipe {
   std::string encoding = "text";
 };
 
-/// The keys of a recipe file, and those of each entry of its `timeouts`. docs/reference.md prints their descriptions.
+/// The keys of a recipe file, and those of each entry of its `timeouts`. The manual prints their descriptions.
 const OptionTable& recipe_options();
 const OptionTable& recipe_timeout_options();
 

@@ -19,7 +19,7 @@ diff <(moved/bin/wavetank schema) moved/share/wavetank/catalog/scenario.schema.j
   fail "renew it with: wavetank schema >scenarios/catalog/scenario.schema.json"
 gzip -dc moved/share/man/man1/wavetank.1.gz | grep -q '^\.SH WAVETANK HISTORY ADD$' || fail "the manual lacks a command"
 for file in bash-completion/completions/wavetank zsh/site-functions/_wavetank fish/vendor_completions.d/wavetank.fish \
-  doc/wavetank/LICENSE doc/wavetank/docs/reference.md; do
+  doc/wavetank/LICENSE doc/wavetank/docs/reference/keys/README.md; do
   [[ -s moved/share/$file ]] || fail "$file was not installed"
 done
 

@@ -1,4 +1,4 @@
-// Generates the parts of docs/reference.md and docs/checks.md that describe applications.
+// Generates the parts of docs/reference/keys/README.md and docs/reference/checks.md that describe applications.
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
@@ -49,7 +49,7 @@ TEST(Manual, the_reference_has_every_key_of_an_application) {
       "service names with `use`.\n\n{}",
       systems::kApplicationsHeading, manual_key_table(manual_application_fields()),
       manual_key_table(manual_recipe_fields()));
-  systems::expect_up_to_date("docs/reference.md", text);
+  systems::expect_up_to_date("docs/reference/keys/README.md", text);
 }
 
 TEST(Manual, the_checks_page_has_every_check_and_cause_of_an_application) {
@@ -66,7 +66,7 @@ TEST(Manual, the_checks_page_has_every_check_and_cause_of_an_application) {
     text += fmt::format("| `{}` | {}. | {} |\n", each.name, each.title, each.cure);
     EXPECT_NE(explain_check_or_cause(each.name).find(each.cure), std::string::npos);
   }
-  systems::expect_up_to_date("docs/checks.md", text);
+  systems::expect_up_to_date("docs/reference/checks.md", text);
 }
 
 TEST(Manual, every_pattern_of_the_sources_is_listed) {

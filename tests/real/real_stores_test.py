@@ -47,7 +47,7 @@ class Stores(unittest.TestCase):
 
     def test_each_recipe_of_the_manual_shows_a_lost_order(self):
         recipes = (ROOT / "examples/real/stores/scenario.yaml").read_text().split("services:")[1]
-        self.assertIn(recipes, (ROOT / "docs/test/stores.md").read_text())
+        self.assertIn(recipes, (ROOT / "docs/reference/test/stores.md").read_text())
         restarts = "".join(f", {{at: 5s, kill: {name}, restart_after: 1s}}" for name in ("mariadb", "mongodb", "redis"))
         text = self.wavetank(1, "stores", "workers.command=[python3, archive.py, --commit-first]",
                              KILL[:-1] + restarts + "]")

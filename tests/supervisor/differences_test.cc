@@ -358,7 +358,7 @@ std::string as_cell(const Observed& observed) {
 }
 
 std::set<std::string> rows_of_the_manual() {
-  std::ifstream page(std::string(kSourceFolder) + "/docs/test/virtual-time.md");
+  std::ifstream page(std::string(kSourceFolder) + "/docs/reference/test/virtual-time.md");
   std::string line;
   while (std::getline(page, line) && line != "| | Linux | virtual time |") continue;
   std::getline(page, line);

@@ -1,4 +1,4 @@
-// Generates docs/checks.md: an introduction, a table of the invariants of all systems, and a section on each.
+// Generates docs/reference/checks.md: an introduction, a table of the invariants of all systems, and a section on each.
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <gtest/gtest.h>
@@ -154,7 +154,7 @@ TEST(Manual, the_checks_page_is_up_to_date) {
                         check.invariant.sentence);
     sections += section_of(check);
   }
-  expect_up_to_date("docs/checks.md", page + sections);
+  expect_up_to_date("docs/reference/checks.md", page + sections);
 }
 
 }  // namespace

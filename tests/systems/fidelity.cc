@@ -18,12 +18,12 @@ TEST(Fidelity, the_table_in_the_manual_is_up_to_date) {
     rows += row.version.empty() ? fmt::format("| `{}` | nothing | | | everything: {} |\n", row.model, row.not_compared)
                                 : fmt::format("| `{}` | {} | {} | {} | {} |\n", row.model, row.version, row.situations,
                                               row.fitted, row.not_compared);
-  std::string page = source_text("docs/model/measurements.md");
+  std::string page = source_text("docs/measurements/model.md");
   const size_t head = page.find(kHead);
   ASSERT_NE(head, std::string::npos);
   const size_t begin = head + kHead.size();
   page.replace(begin, page.find("\n\n", begin - 1) + 1 - begin, rows);
-  expect_up_to_date("docs/model/measurements.md", page);
+  expect_up_to_date("docs/measurements/model.md", page);
 }
 
 TEST(Fidelity, each_profile_of_the_barrier_engine_has_its_own_row) {

@@ -1,4 +1,4 @@
-// Generates docs/reference.md: every key of a scenario, and the differences from the real systems.
+// Generates docs/reference/keys/README.md: every key of a scenario, and the differences from the real systems.
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <gtest/gtest.h>
@@ -89,7 +89,7 @@ std::string reference_page(std::span<const SystemKind> systems) {
 }
 
 TEST(Manual, the_reference_page_is_up_to_date) {
-  systems::expect_up_to_date("docs/reference.md", reference_page(systems::built_in_systems()));
+  systems::expect_up_to_date("docs/reference/keys/README.md", reference_page(systems::built_in_systems()));
 }
 
 }  // namespace

@@ -1,4 +1,4 @@
-# A failure that docs/test/clients.md describes. Repeat it with: wavetank test late-end-txn.yaml --deterministic --seeds 10
+# A failure that docs/measurements/clients.md describes. Repeat it with: wavetank test late-end-txn.yaml --deterministic --seeds 10
 version: 1
 name: aiokafka-late-end-txn
 summary: "An EndTxn arrives after its own retry."

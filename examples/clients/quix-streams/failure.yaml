@@ -1,4 +1,4 @@
-# The failure that docs/test/clients.md describes. Repeat it with: wavetank test failure.yaml --seeds 10
+# The failure that docs/measurements/clients.md describes. Repeat it with: wavetank test failure.yaml --seeds 10
 version: 1
 name: quix-streams-hold
 summary: "An EndTxn arrives after its own retry."

@@ -1,4 +1,4 @@
-# The failure that docs/model/real-runs.md shows. Repeat it with: wavetank run failure.yaml --real --deterministic
+# The failure that docs/reference/model/real-runs.md shows. Repeat it with: wavetank run failure.yaml --real --deterministic
 version: 1
 extends: scenario.yaml
 name: commit-first

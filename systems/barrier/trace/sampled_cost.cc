@@ -12,7 +12,7 @@
 namespace wavetank::barrier {
 namespace {
 
-/// A real job caught up as if a record cost about three times the sample's figure (docs/model/measurements.md).
+/// A real job caught up as if a record cost about three times the sample's figure (docs/measurements/model.md).
 constexpr double kSampledCostFactor = 3;
 /// The sample's cost is that of a warm JVM, and a restarted one first compiles the job's code.
 constexpr Duration kJvmWarmUp = 10_s;

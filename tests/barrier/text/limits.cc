@@ -57,7 +57,7 @@ TEST(Limits, the_manual_lists_every_limit_with_its_value) {
       {"Length of a string", as_size(limits::kResultsStringBytes)},
       {"Values", as_count(limits::kResultsValues)},
       {"Size of a response", as_size(limits::kRestResponseBytes)}};
-  const std::string manual = whole_source_file("docs/model/inputs.md");
+  const std::string manual = whole_source_file("docs/reference/model/inputs.md");
   for (const auto& [name, value] : rows)
     EXPECT_NE(manual.find(fmt::format("| {} | {} |", name, value)), std::string::npos) << name << ": " << value;
 
@@ -66,7 +66,8 @@ TEST(Limits, the_manual_lists_every_limit_with_its_value) {
   for (size_t at = header.find("inline constexpr"); at != std::string::npos;
        at = header.find("inline constexpr", at + 1))
     ++constants;
-  EXPECT_EQ(constants - 2, rows.size()) << "every limit but kKiB and kMiB needs a row here and in docs/model/inputs.md";
+  EXPECT_EQ(constants - 2, rows.size())
+      << "every limit but kKiB and kMiB needs a row here and in docs/reference/model/inputs.md";
 
   EXPECT_NE(manual.find("| Partitions per topic | 65,535 |"), std::string::npos);
   EXPECT_TRUE(engine::possible_partitions(65'535) && !engine::possible_partitions(65'536));

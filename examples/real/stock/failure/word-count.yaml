@@ -1,4 +1,4 @@
-# The fault that docs/test/clients.md describes. Repeat it with: wavetank test word-count.yaml --seeds 10
+# The fault that docs/measurements/clients.md describes. Repeat it with: wavetank test word-count.yaml --seeds 10
 version: 1
 name: word-count-coordinator-lost
 summary: "The group coordinator is lost, and the failover can outlast the default transaction timeout."
