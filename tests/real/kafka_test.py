@@ -5,7 +5,6 @@ import json
 import os
 import re
 import shlex
-import shutil
 import subprocess
 import sys
 import tempfile
@@ -137,15 +136,18 @@ class KafkaTest(unittest.TestCase):
     def test_the_command_of_the_tutorial_finds_a_failure_that_replays(self):
         """`./dev ci` runs this one too."""
         def wavetank(*words):
-            done = subprocess.run([PROGRAM, *words], cwd=self.folder, text=True, capture_output=True, check=False)
+            done = subprocess.run([PROGRAM, *words], cwd=folder, text=True, capture_output=True, check=False)
             self.assertEqual(done.returncode, 1, done.stdout + done.stderr)
             return " ".join(done.stdout.split())
 
-        shutil.copytree(SCENARIO.parent, self.folder, dirs_exist_ok=True)
-        tutorial = (SCENARIO.parents[3] / "docs/test/tutorial.md").read_text().replace("\\\n", "")
+        folder = self.folder / "invoices"
+        folder.mkdir()
+        tutorial = (SCENARIO.parents[3] / "docs/test/tutorial.md").read_text()
+        for name, content in re.findall(r"<!-- file: (\S+) -->\n```\w*\n(.*?)```", tutorial, re.DOTALL):
+            (folder / name).write_text(content)
         options = shlex.split(re.search(r"^\$ wavetank test (.*)", tutorial, re.MULTILINE)[1])
         wavetank("test", "--json", "run.json", *options)
-        results = json.loads((self.folder / "run.json").read_text())
+        results = json.loads((folder / "run.json").read_text())
         search, run = results["real_searches"][0], results["runs"][-1]
         self.assertGreater(search["timelines"], search["runs"], search["limits"])
         self.assertEqual((run["real"]["cause"]["pattern"], run["real"]["exact"]), ("early-commit", True))
