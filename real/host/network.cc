@@ -263,6 +263,13 @@ bool HostNetwork::is_connected(NodeId from, NodeId to) const {
   });
 }
 
+std::vector<PeerAddress> HostNetwork::unanswered_peers(NodeId node) const {
+  std::vector<PeerAddress> peers;
+  for (const TcpEntry& entry : tcp_table_of(node))
+    if (entry.state == TCP_SYN_SENT) peers.push_back({entry.peer_address, entry.ports.peer});
+  return peers;
+}
+
 std::set<uint16_t> HostNetwork::listening_ports(NodeId node) const {
   std::set<uint16_t> ports;
   for (const TcpEntry& entry : tcp_table_of(node))

@@ -35,6 +35,7 @@ class HostNetwork : public Network {
   bool intercept(NodeId node, uint16_t port) override;
   void limit(const LinkLimits& limits, std::string_view purpose) override;
   bool is_connected(NodeId from, NodeId to) const override;
+  std::vector<PeerAddress> unanswered_peers(NodeId node) const override;
   std::set<uint16_t> listening_ports(NodeId node) const override;
   std::optional<TcpEnds> connections(NodeId node) const final;
   bool forget_connections(NodeId node, const std::set<PortPair>& relayed) override;

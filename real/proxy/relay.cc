@@ -155,4 +155,13 @@ bool Relay::is_connected(NodeId one, NodeId other) const {
   return std::ranges::any_of(connections_, [&](const auto& entry) { return entry.second->joins(one, other); });
 }
 
+std::vector<const Route*> Relay::routes_between(const PeerAddress& peer, NodeId server) const {
+  std::vector<const Route*> routes;
+  for (const Entrance& each : entrances_)
+    if (const Route& route = each.route; route.entrance.address == peer.address && route.entrance.port == peer.port &&
+                                         std::ranges::count(route.servers, server, &Endpoint::node) != 0)
+      routes.push_back(&route);
+  return routes;
+}
+
 }  // namespace wavetank::real

@@ -92,6 +92,8 @@ class Relay {
   void reset_server(NodeId server);
   void reset_between(NodeId one, NodeId other);
   bool is_connected(NodeId one, NodeId other) const;
+  /// The routes to `server` that begin at `peer`.
+  std::vector<const Route*> routes_between(const PeerAddress& peer, NodeId server) const;
 
  private:
   struct Entrance {

@@ -294,11 +294,25 @@ bool ProcessCluster::leave_half_open(NodeId node, NodeId peer, PortPair ports) {
 
 void ProcessCluster::look_for_traffic() {
   if (unused_limits_.empty() || now() < next_traffic_check_) return;
+  // A client with one connection for each request waits at the relay's entrance, whose address is not the server's.
+  // The console only reads the results, so its wait is no effect on the application.
+  const auto waits_at_entrance = [&](NodeId client, NodeId server) {
+    if (kind_of_role(specs_[client].role) == NodeKind::kConsole) return false;
+    for (const PeerAddress& peer : world_.network.unanswered_peers(client))
+      for (const Route* route : relay_.routes_between(peer, server)) {
+        if (route->local && route->entrance.node != client) continue;
+        const std::string address = route->local ? kEveryAddress : world_.network.address_of(client);
+        if (std::ranges::count(cut_off_clients(*route), address) != 0) return true;
+      }
+    return false;
+  };
+  const auto has_traffic = [&](NodeId from, NodeId to) {
+    return world_.network.is_connected(from, to) || relay_.is_connected(from, to) || waits_at_entrance(from, to);
+  };
   std::erase_if(unused_limits_, [&](faults::LinkRule* rule) {
     for (NodeId from = 0; from < nodes_.size(); ++from)
       for (NodeId to = 0; to < nodes_.size(); ++to)
-        if (from != to && rule->covers(from, to) &&
-            (world_.network.is_connected(from, to) || relay_.is_connected(from, to))) {
+        if (from != to && rule->covers(from, to) && has_traffic(from, to)) {
           rule->note_traffic();
           return true;
         }

@@ -44,6 +44,11 @@ struct SocketCut {
 
 inline constexpr const char* kEveryAddress = "0.0.0.0";
 
+struct PeerAddress {
+  std::string address;
+  uint16_t port = 0;
+};
+
 /// An operation that the system refuses abandons the run.
 class Network {
  public:
@@ -70,6 +75,8 @@ class Network {
   virtual void limit(const LinkLimits& limits, std::string_view purpose) = 0;
   /// Whether `from` has a TCP connection with `to`, or tries to open one.
   virtual bool is_connected(NodeId from, NodeId to) const = 0;
+  /// The addresses and ports to which the node is opening a TCP connection that nobody has answered yet.
+  virtual std::vector<PeerAddress> unanswered_peers(NodeId /*node*/) const { return {}; }
   /// The ports on which other nodes can reach a server of this one.
   virtual std::set<uint16_t> listening_ports(NodeId node) const = 0;
 

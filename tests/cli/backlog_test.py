@@ -5,7 +5,8 @@ import shutil
 import unittest
 from pathlib import Path
 
-from testing import RealProcesses, main
+from program_case import main
+from testing import RealProcesses
 
 
 def batches(sink, *options):

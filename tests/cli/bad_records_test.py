@@ -3,13 +3,10 @@
 
 import json
 import shutil
-import subprocess
-import sys
-import tempfile
-import unittest
 from pathlib import Path
 
-from services_test import BINARY, HAS_NAMESPACES
+from program_case import ProgramCase, main
+from testing import HAS_NAMESPACES
 
 SCENARIO = """version: 1
 name: shop
@@ -27,17 +24,12 @@ outputs:
 CUT_SHORT = "--set=faults=[{at: 1200ms, bad_record: cut-short}]"
 
 
-class BadRecordsTest(unittest.TestCase):
+class BadRecordsTest(ProgramCase):
     def setUp(self):
-        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        super().setUp()
         shutil.copy(Path(__file__).with_name("bad_record_app.py"), self.folder)
         (self.folder / "orders.jsonl").write_text(
             "".join(f'{{"id":"o-{n}","customer":"{("ada", "bo", "cleo")[n % 3]}"}}\n' for n in range(1, 26)))
-
-    def wavetank(self, code, *words):
-        done = subprocess.run([BINARY, *words], cwd=self.folder, text=True, capture_output=True, check=False)
-        self.assertEqual(done.returncode, code, done.stdout + done.stderr)
-        return " ".join((done.stdout + done.stderr).split())
 
     def results(self, code, arguments, *words):
         if not HAS_NAMESPACES:
@@ -85,4 +77,4 @@ class BadRecordsTest(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main(argv=sys.argv[:1] + sys.argv[3:])
+    main()

@@ -2,13 +2,9 @@
 
 import os
 import re
-import subprocess
-import sys
-import tempfile
-import unittest
-from pathlib import Path
 
-BINARY = os.path.abspath(sys.argv[1])
+from program_case import ProgramCase, main
+
 SMALL = "services:\n  queue: {image: redis}\n  worker: {build: ., command: python3 worker.py}\n"
 SHOP = """
 x-common: &common
@@ -55,26 +51,21 @@ services:
 """
 
 
-class Compose(unittest.TestCase):
+class Compose(ProgramCase):
     def setUp(self):
-        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        super().setUp()
         self.draft = self.folder / "wavetank-test.yaml"
-
-    def wavetank(self, *arguments, code=2):
-        done = subprocess.run([BINARY, *arguments], cwd=self.folder, text=True, capture_output=True, check=False)
-        self.assertEqual(done.returncode, code, done.stderr + done.stdout)
-        return done.stderr + done.stdout
 
     def draft_of(self, text):
         (self.folder / "compose.yaml").write_text(text)
-        self.assertIn("this is a Compose file", self.wavetank("test", "compose.yaml", "--quick"))
+        self.assertIn("this is a Compose file", self.output(2, "test", "compose.yaml", "--quick"))
         return self.draft.read_text()
 
     def test_validate_and_run_print_the_draft_and_write_no_file(self):
         for version in ("", 'version: "3"\n', "version: 2\n", "version: '3.8'\nname: shop\n"):
             (self.folder / "compose.yaml").write_text(version + SMALL)
             for command in ("validate", "run"):
-                text = self.wavetank(command, "compose.yaml")
+                text = self.output(2, command, "compose.yaml")
                 self.assertIn("this is a Compose file", text)
                 self.assertIn("use: redis", text)
                 self.assertNotRegex(text, "upgrade|unknown key")
@@ -84,7 +75,7 @@ class Compose(unittest.TestCase):
         draft = self.draft_of(SMALL)
         self.assertIn("command: [python3, worker.py]", draft)
         for command in ("validate", "test"):
-            text = self.wavetank(command, self.draft.name)
+            text = self.output(2, command, self.draft.name)
             self.assertRegex(text, r"wavetank-test.yaml:\d+:\d+: inputs.requests.file: fill in a file")
             self.assertIn("still a draft", text)
 
@@ -94,7 +85,7 @@ class Compose(unittest.TestCase):
         for compose in (SMALL, SHOP, KAFKA):
             filled = re.sub("<fill in: NAME=VALUE[^>]*>", "A=b", self.draft_of(compose))
             self.draft.write_text(re.sub("<fill in: [^>]*>", "orders", filled))
-            self.wavetank("validate", self.draft.name, code=0)
+            self.output(0, "validate", self.draft.name)
             self.draft.unlink()
 
     def test_an_edited_draft_is_not_replaced(self):
@@ -117,7 +108,7 @@ class Compose(unittest.TestCase):
 
     def test_no_secret_is_copied(self):
         (self.folder / ".env").write_text("REGION=jaguar8\n")
-        text = self.draft_of(SHOP) + self.wavetank("validate", "compose.yaml")
+        text = self.draft_of(SHOP) + self.output(2, "validate", "compose.yaml")
         self.assertNotRegex(text, "hunter2|tiger3|lion4|PUMA5|987654|lynx6|ocelot7|jaguar8")
 
     def test_a_kafka_image_becomes_the_built_in_kafka(self):
@@ -129,9 +120,9 @@ class Compose(unittest.TestCase):
 
     def test_a_scenario_with_a_key_of_compose_is_no_compose_file(self):
         (self.folder / "shop.yaml").write_text("version: 2\nname: shop\nsystem: application\n" + SMALL)
-        self.assertIn("unknown key 'image'", self.wavetank("test", "shop.yaml"))
+        self.assertIn("unknown key 'image'", self.output(2, "test", "shop.yaml"))
         self.assertFalse(self.draft.exists())
 
 
 if __name__ == "__main__":
-    unittest.main(argv=sys.argv[:1] + sys.argv[3:])
+    main()

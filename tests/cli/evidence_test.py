@@ -1,7 +1,8 @@
 #!/usr/bin/env python3
 """A pass has evidence: silent connections, hidden ids and unseen steps. Usage: evidence_test.py BINARY CATALOGUE."""
 
-from testing import IDLE, RealProcesses, main, shop
+from program_case import main
+from testing import IDLE, RealProcesses, shop
 
 POWER_FAILURE = [{"at": "2100ms", "power_off": "queue", "restart_after": "200ms"}]
 
@@ -30,6 +31,37 @@ class SilentConnections(RealProcesses):
         self.assertRegex(self.cause_of_hang("timeout=600"), "timeout of its call would end that wait (9 min 5|10 min)")
         self.assertRegex(self.cause_of_hang("timeout=0", "keepalive"),
                          "keepalive would send .* about (1 h 59|2 h|119|120)")
+
+
+FORWARDER = """
+import http.server, sys, urllib.request
+class Api(http.server.BaseHTTPRequestHandler):
+    def do_POST(self):
+        urllib.request.urlopen(sys.argv[1], self.rfile.read(int(self.headers["Content-Length"]))).close()
+        self.send_response(200)
+        self.end_headers()
+http.server.HTTPServer(("", 8080), Api).serve_forever()
+"""
+
+
+class ShortConnections(RealProcesses):
+    def cut_off(self, code, node, host, time):
+        """Partitions `node` while a program opens one connection to the service `shipping` for each request."""
+        (self.folder / "api.py").write_text(FORWARDER)
+        scenario = shop(services={"shipping": {"http": True, "port": 9000}, "unused": {"http": True, "port": 9001}},
+                        programs={"api": {"command": ["python3", "api.py", f"http://{host}:9000/"], "port": 8080}},
+                        outputs={"unused": {"guarantee": "none"}},
+                        faults=[{"at": "1100ms", "partition": node, "for": "1s"}])
+        self.results(code, scenario, time, "--set=inputs.orders.records=15")
+
+    def test_a_partition_that_delays_a_new_connection_has_an_effect(self):
+        for host, time in ("shipping", "--deterministic"), ("localhost", "--wall-time"):
+            with self.subTest(host):
+                self.cut_off(0, "shipping", host, time)
+
+    def test_a_partition_of_a_service_that_nobody_calls_has_none(self):
+        self.cut_off(6, "unused", "shipping", "--deterministic")
+        self.assertIn("had no effect", self.text)
 
 
 class RestartedClusters(RealProcesses):

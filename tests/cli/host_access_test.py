@@ -8,7 +8,8 @@ import socket
 import subprocess
 import time
 
-from testing import IDLE, RealProcesses, main, shop
+from program_case import main
+from testing import IDLE, RealProcesses, shop
 
 PROBE = """
 import os, socket, sys, time

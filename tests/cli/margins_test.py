@@ -2,13 +2,9 @@
 """The assumptions and the CPU margin of `run`. Usage: margins_test.py BINARY CATALOGUE."""
 
 import json
-import subprocess
-import sys
-import tempfile
-import unittest
-from pathlib import Path
 
-BINARY = Path(sys.argv[1]).resolve()
+from program_case import ProgramCase, main
+
 PASSED, FAILED, INVALID, INCONCLUSIVE = 0, 1, 2, 6
 # The job is down for a little over 10 s, and then works off that backlog.
 JOB = """version: 1
@@ -29,15 +25,10 @@ NO_LIMIT = "expect={}"
 OWN_COST = "job.operators.count.running_aggregate.cost"
 
 
-class MarginCase(unittest.TestCase):
+class MarginCase(ProgramCase):
     def setUp(self):
-        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        super().setUp()
         (self.folder / "job.yaml").write_text(JOB)
-
-    def wavetank(self, code, *arguments):
-        done = subprocess.run([BINARY, *arguments], cwd=self.folder, capture_output=True, text=True, check=False)
-        self.assertEqual(done.returncode, code, done.stdout + done.stderr)
-        return " ".join(done.stdout.split())
 
     def run_job(self, code, *arguments):
         """An argument is an option, a further file or a setting."""
@@ -210,4 +201,4 @@ class OwnCosts(MarginCase):
 
 
 if __name__ == "__main__":
-    unittest.main(argv=sys.argv[:1] + sys.argv[3:])
+    main()

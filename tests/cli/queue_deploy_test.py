@@ -3,7 +3,8 @@
 
 import json
 
-from testing import RealProcesses, main, shop
+from program_case import main
+from testing import RealProcesses, shop
 
 
 def consumer(*options, **keys):

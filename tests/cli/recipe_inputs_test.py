@@ -2,18 +2,12 @@
 """A recipe's clients, forms, routes and logs. Usage: recipe_inputs_test.py BINARY CATALOGUE."""
 
 import json
-import os
 import re
-import subprocess
-import sys
-import tempfile
 import unittest
-from pathlib import Path
 
-BINARY = os.path.abspath(sys.argv[1])
-HAS_NAMESPACES = subprocess.run(
-    "PATH=$PATH:/usr/sbin unshare -Urnpf --mount-proc ip link add name one type veth", shell=True, check=False,
-    capture_output=True).returncode == 0
+from program_case import ProgramCase, main
+from testing import HAS_NAMESPACES
+
 HEAD = """version: 1
 name: shop
 system: application
@@ -87,18 +81,13 @@ outputs:
 """
 
 
-class InputsTest(unittest.TestCase):
+class InputsTest(ProgramCase):
     def setUp(self):
-        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        super().setUp()
         for name, text in {"own.yaml": RECIPE, "queues.yaml": QUEUES, "forms.yaml": FORMS, "api.py": API,
                            "orders.jsonl": '{"id":"order-1001"}\n',
                            "orders.txt": "id=order-1001&item=tea+%26+milk\n"}.items():
             (self.folder / name).write_text(text)
-
-    def wavetank(self, code, *words):
-        done = subprocess.run([BINARY, *words], cwd=self.folder, text=True, capture_output=True, check=False)
-        self.assertEqual(done.returncode, code, done.stdout + done.stderr)
-        return " ".join((done.stdout + done.stderr).split())
 
     def kill_queue(self, code, at, *settings):
         return self.wavetank(code, "test", "queues.yaml", "--deterministic", "--json=run.json", "--failures", "",
@@ -156,4 +145,4 @@ class InputsTest(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main(argv=sys.argv[:1] + sys.argv[3:])
+    main()

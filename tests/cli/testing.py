@@ -4,12 +4,11 @@ import json
 import os
 import shutil
 import subprocess
-import sys
-import tempfile
 import unittest
 from pathlib import Path
 
-BINARY = os.path.abspath(sys.argv[1])
+from program_case import BINARY, ProgramCase
+
 HAS_NAMESPACES = subprocess.run(
     "PATH=$PATH:/usr/sbin unshare -Urnpf --mount-proc ip link add name one type veth", shell=True, check=False,
     capture_output=True).returncode == 0
@@ -30,9 +29,9 @@ def shop(api=(), ship=(), **keys):
 
 
 @unittest.skipUnless(HAS_NAMESPACES, "needs user namespaces and iproute2")
-class RealProcesses(unittest.TestCase):
+class RealProcesses(ProgramCase):
     def setUp(self):
-        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        super().setUp()
         shutil.copy(Path(__file__).with_name("durable_queue_app.py"), self.folder)
         (self.folder / "orders.jsonl").write_text("".join(f'{{"id":"o-{n}"}}\n' for n in range(1001, 1031)))
         self.text = ""
@@ -47,8 +46,4 @@ class RealProcesses(unittest.TestCase):
                               env=os.environ | (env or {}), capture_output=True, check=False)
         self.text = done.stderr + done.stdout
         self.assertEqual(done.returncode, code, self.text)
-        return json.loads((self.folder / "run.json").read_text())
-
-
-def main():
-    unittest.main(argv=sys.argv[:1] + sys.argv[3:])
+        return self.json_of("run.json")

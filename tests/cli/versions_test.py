@@ -2,14 +2,9 @@
 
 import json
 import re
-import subprocess
-import sys
-import tempfile
-import unittest
-from pathlib import Path
 
-sys.dont_write_bytecode = True
-from model_runs import FAILED, INVALID, PASSED, main  # noqa: E402
+from model_runs import FAILED, INVALID, PASSED
+from program_case import ProgramCase, main
 
 JOB = """version: 2
 name: job
@@ -27,25 +22,19 @@ expect: {recovery_time: 2min}
 WINDOW = "job.operators.count={from: events, window: 10s}"
 
 
-class VersionCase(unittest.TestCase):
+class VersionCase(ProgramCase):
     def setUp(self):
-        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        super().setUp()
         (self.folder / "job.yaml").write_text(JOB)
-
-    def wavetank(self, code, *arguments):
-        command = [Path(sys.argv[1]).resolve(), *arguments]
-        done = subprocess.run(command, cwd=self.folder, capture_output=True, text=True, check=False)
-        self.assertEqual(done.returncode, code, done.stdout + done.stderr)
-        return done.stdout + done.stderr
 
     def results(self, code, *settings):
         options = [f"--set={each}" for each in settings]
-        self.wavetank(code, "run", "job.yaml", "--seed=1", "--no-margins", "--no-remedies", "--json=o.json", *options)
+        self.output(code, "run", "job.yaml", "--seed=1", "--no-margins", "--no-remedies", "--json=o.json", *options)
         return json.loads((self.folder / "o.json").read_text())
 
     def gains(self, *settings):
         """The overrides that `validate` lists for the job as a file of version 1."""
-        text = self.wavetank(PASSED, "validate", "job.yaml", "--set=version=1", *(f"--set={each}" for each in settings))
+        text = self.output(PASSED, "validate", "job.yaml", "--set=version=1", *(f"--set={each}" for each in settings))
         lines = text.partition("--set version=2:\n")[2].splitlines()
         return dict(line.strip().split(": ") for line in lines if re.match(r"    [\w.]+: ", line))
 
@@ -92,13 +81,13 @@ class Defaults(VersionCase):
 
     def test_a_reproducer_repeats_its_run(self):
         self.results(FAILED, "expect.recovery_time=1s")
-        self.assertIn("reproduced", self.wavetank(FAILED, "run", "wavetank-failures", "--no-remedies"))
+        self.assertIn("reproduced", self.output(FAILED, "run", "wavetank-failures", "--no-remedies"))
 
     def test_an_unknown_version_is_refused(self):
-        self.assertIn("versions 1 and 2", self.wavetank(INVALID, "validate", "job.yaml", "--set=version=3"))
+        self.assertIn("versions 1 and 2", self.output(INVALID, "validate", "job.yaml", "--set=version=3"))
 
     def test_init_writes_the_newest_version(self):
-        self.wavetank(PASSED, "init", "new.yaml")
+        self.output(PASSED, "init", "new.yaml")
         self.assertIn("\nversion: 2\n", (self.folder / "new.yaml").read_text())
 
 
@@ -114,12 +103,12 @@ class RealWords(VersionCase):
         self.results(FAILED, *plain, "expect.exactly_once=true")
 
     def test_a_guarantee_as_the_mode_of_a_sink_gets_the_corrected_line(self):
-        text = self.wavetank(INVALID, "validate", "job.yaml", "--set=job.sinks.out.mode=at_least_once")
+        text = self.output(INVALID, "validate", "job.yaml", "--set=job.sinks.out.mode=at_least_once")
         self.assertIn("write mode: plain", text)
 
     def test_a_session_in_a_window_gets_the_corrected_line(self):
         setting = "--set=job.operators.count={from: events, window: {session: 30s}}"
-        self.assertIn("session_window", self.wavetank(INVALID, "validate", "job.yaml", setting))
+        self.assertIn("session_window", self.output(INVALID, "validate", "job.yaml", setting))
 
 
 if __name__ == "__main__":
