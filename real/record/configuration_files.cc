@@ -87,14 +87,35 @@ void add_secrets_of_script(const std::string& text, std::vector<secrets::Secret>
   }
 }
 
+/// The SQL string whose opening quote is at `open`, as it is written: a quote within it is doubled.
+std::string sql_string_at(const std::string& text, size_t open) {
+  size_t close = text.find('\'', open + 1);
+  while (close != std::string::npos && text.compare(close, 2, "''") == 0) close = text.find('\'', close + 2);
+  return text.substr(open + 1, close == std::string::npos ? close : close - open - 1);
+}
+
 /// Of each 'KEY' = 'VALUE'. Only credentials count, because the other values name topics, formats and columns.
+void add_secrets_of_sql_options(const std::string& text, std::vector<secrets::Secret>& secrets) {
+  constexpr const char* kSpaces = " \t\r\n";
+  for (size_t equals = text.find('=', 1); equals != std::string::npos; equals = text.find('=', equals + 1)) {
+    const size_t key_end = text.find_last_not_of(kSpaces, equals - 1);
+    const size_t open = text.find_first_not_of(kSpaces, equals + 1);
+    if (key_end == std::string::npos || key_end == 0 || open == std::string::npos) continue;
+    if (text[key_end] != '\'' || text[open] != '\'') continue;
+    const size_t key = text.rfind('\'', key_end - 1) + 1;
+    const std::string option =
+        fmt::format("{}={}", text.substr(key, key_end - key), replaced(sql_string_at(text, open), "''", "'"));
+    for (const secrets::Secret& secret : secrets::secrets_of_configuration("", option)) {
+      if (secret.secrecy != secrets::Secrecy::kCredential) continue;
+      secrets.push_back(secret);
+      // A log can quote the statement.
+      if (mentions(secret.text, "'")) secrets.push_back({replaced(secret.text, "'", "''")});
+    }
+  }
+}
+
 void add_secrets_of_sql(const std::string& text, std::vector<secrets::Secret>& secrets) {
-  const std::vector<std::string> parts = words_of(text, "'");
-  for (size_t i = 0; i + 2 < parts.size(); ++i)
-    if (stripped(parts[i + 1]) == "=")
-      for (secrets::Secret& secret :
-           secrets::secrets_of_configuration("", fmt::format("{}={}", parts[i], parts[i + 2])))
-        if (secret.secrecy == secrets::Secrecy::kCredential) secrets.push_back(std::move(secret));
+  add_secrets_of_sql_options(text, secrets);
   // As in `SET shop.password=VALUE;`, or in a URL.
   for (const secrets::SecretPart& part : secrets::credentials_in(text))
     if (const std::string value = text.substr(part.begin, part.size); !mentions(value, "$"))
@@ -130,7 +151,9 @@ void add_secrets_of_file(const std::string& key, const std::filesystem::path& fi
     add_secrets_of_recipe(scenarios::parse_document(file, text).root, false, found);
   else if (file.extension() == ".sql" || key.ends_with(".sql"))
     add_secrets_of_sql(text, found);
-  else if (file.extension() != ".py")
+  else if (file.extension() == ".py")
+    add_secrets_of_sql_options(text, found);  // a PyFlink job's tables
+  else
     add_secrets_of_configuration(file, text, found);
   if (key.ends_with(".config"))
     for (const std::string& mounted : config::mounted_configurations({file, text}))

@@ -35,6 +35,22 @@ TEST_F(SecretKeys, one_that_is_planted_under_each_such_key_is_hidden) {
   planter.expect_all_hidden(scenario);
 }
 
+TEST_F(SecretKeys, the_credentials_of_a_table_are_hidden_in_sql_and_in_pyflink) {
+  const std::string table =
+      "CREATE TABLE t (id INT) WITH ('topic' = 'orders-v2', 'password' = 'plant''ed-one', 'empty' = '',\n"
+      "  'properties.sasl.jaas.config' = 'LoginModule required username=''shop'' password=''planted-two'';')";
+  save("job.sql", table + ";\n");
+  save("job.py", "password = read_password()\ntables.execute_sql(\"\"\"" + table + "\"\"\")\n");
+  for (const char* script : {"job.sql", "job.py"}) {
+    scenarios::Scenario scenario(application_kind());
+    application_of(scenario)->directory = folder_;
+    application_of(scenario)->flink.script = script;
+    EXPECT_EQ(Secrets(scenario).hidden("orders-v2 plant'ed-one plant''ed-one planted-two read_password()"),
+              "orders-v2 (hidden) (hidden) (hidden) read_password()")
+        << script;
+  }
+}
+
 TEST_F(SecretKeys, a_variable_that_a_query_uses_is_hidden_in_the_descriptions_of_operators) {
   save("deployment.yaml", "kind: Secret\n---\nenv:\n  - {name: PEPPER, value: planted-by-hand}\n");
   scenarios::Scenario scenario(application_kind());
