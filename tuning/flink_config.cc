@@ -330,6 +330,7 @@ class FlinkLines {
         std::max(required_transaction_timeout(real, observed_.longest_downtime), transaction_timeout_);
     comment(fmt::format("Exactly-once Kafka sink: set transaction.timeout.ms to at least {} ({}).", required / 1_ms,
                         format_option(required)));
+    comment("  Do not lower yours to that: an outage that outlasts the timeout loses records.");
     if (observed_.longest_downtime > 0_s)
       aside(fmt::format("  Transactions then survive the longest simulated downtime, {}.",
                         for_people(observed_.longest_downtime)));

@@ -110,6 +110,7 @@ TEST(TuneFlinkConfig, the_transaction_timeout_covers_interval_checkpoint_timeout
   const Lines choice{"engine.checkpoint.interval=1min"};
   const Lines brief = flink_lines(choice, flink_job("", choice), {1_s, 30_s, 20_s});
   EXPECT_TRUE(mentions(brief, "transaction.timeout.ms to at least 780000"));
+  EXPECT_TRUE(mentions(brief, "an outage that outlasts the timeout loses records"));
   EXPECT_FALSE(mentions(brief, "transaction.max.timeout.ms"));
   const Lines lengthy = flink_lines(choice, flink_job("", choice), {1_s, 1236_s, 1229'500_ms});
   EXPECT_TRUE(mentions(lengthy, "transaction.timeout.ms to at least 1920000"));
