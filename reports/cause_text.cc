@@ -89,7 +89,7 @@ std::string causes_text(const scenarios::RealRun& run, const TerminalOptions& op
       text += line(escape::terminal(step_line(cause.steps[i])));
     text += prose("", summary.extent);
     if (in_full) text += prose("First error: ", cause.first_error);
-    text += prose("Usual cure: ", cause.cure);
+    text += prose("Usual remedy: ", cause.cure);
   }
   return text;
 }
@@ -113,7 +113,7 @@ std::vector<std::string> cause_sentences(const scenarios::RunResult& run) {
   const scenarios::FailureCause& cause = *run.real->cause;
   std::vector<std::string> sentences{fmt::format("Why: {}.", cause.title)};
   if (!cause.story.empty()) sentences.push_back(cause.story);
-  if (!cause.cure.empty()) sentences.push_back("Usual cure: " + cause.cure);
+  if (!cause.cure.empty()) sentences.push_back("Usual remedy: " + cause.cure);
   return sentences;
 }
 

@@ -109,7 +109,8 @@ std::string remedy_answer(const scenarios::RunResult& run) {
     const std::string wait = awaited_fault_sentence(run);
     if (has_tried_remedy(run)) return "None of the simulated remedies helps." + wait;
     if (run.remedies_tried) return "Wavetank has no remedy to simulate for this run." + wait;
-    return wait.empty() ? "" : "No setting is known to help." + wait;
+    // A real run has no settings to advise on; its remedy comes with its cause.
+    return wait.empty() || run.real ? "" : "No setting is known to help." + wait;
   }
   if (remedy->shortens == Remedy::Figure::kNone) return remedy_sentence(*remedy);
   if (!was_tried(*remedy)) return remedy_sentence(*remedy) + " `--remedies` measures whether that helps.";

@@ -125,7 +125,6 @@ void describe_flink_job(CLI::App& command, TestRequest& own) {
 }
 
 void describe_test(CLI::App& command, TestRequest& own, Request& request, OptionTexts& texts) {
-  command.group("Test real systems (also `run --real`, `explore --real` and `sweep --real`)");
   command
       .add_option("ARGUMENT", request.paths, "Scenario files; or, with --input and after --, the application's command")
       ->type_name("");
@@ -287,15 +286,16 @@ int save_draft(const std::string& compose_file, const std::string& draft) {
   return kUsageError;
 }
 
-Result<scenarios::Scenario> write_test_scenario(scenarios::Scenario scenario, const std::string& wanted) {
+Result<scenarios::Scenario> write_test_scenario(scenarios::Scenario scenario, const std::string& wanted,
+                                                const Request& request) {
   const std::filesystem::path first = wanted.empty() ? kDefaultTestFile : wanted;
   scenario.text =
       std::string(kTestComment) + scenarios::write_scenario(scenario, std::filesystem::absolute(first).parent_path());
   const Result<std::string> path = save_as_new_file(first, scenario.text);
   if (!path) return tl::unexpected(path.error());
   scenario.path = *path;
-  fmt::print(stderr, "Wrote {0}. Keep it, and run it again with: wavetank test {0}\n",
-             escape::terminal(escape::shell(scenario.path)));
+  fmt::print(stderr, "Wrote {0}. Keep it, and run it again with: wavetank test {0}{1}\n",
+             escape::terminal(escape::shell(scenario.path)), request.real.deterministic ? " --deterministic" : "");
   if (scenarios::without_env_values(scenario.text) != scenario.text)
     fmt::print(
         stderr,
@@ -326,8 +326,9 @@ int test_command_line(const Request& request, const TestRequest& own) {
   read.scenario->path = own.file.empty() ? kDefaultTestFile : own.file;
   const auto runs = RealRuns::open(request, {}, real::needs_kafka(*read.scenario));
   if (!runs) return runs.error();
-  return test_scenarios(request, {*read.scenario}, **runs,
-                        [&](scenarios::Scenario learnt) { return write_test_scenario(std::move(learnt), own.file); });
+  return test_scenarios(request, {*read.scenario}, **runs, [&](scenarios::Scenario learnt) {
+    return write_test_scenario(std::move(learnt), own.file, request);
+  });
 }
 
 int run_test(Request request, const TestRequest& own) {
@@ -376,7 +377,7 @@ int run_test(Request request, const TestRequest& own) {
 ExtraCommand test_command() {
   const auto own = std::make_shared<TestRequest>();
   return {.name = "test",
-          .summary = "Test an existing Kafka application, unchanged, under real faults",
+          .summary = "Test your application or Flink job, unchanged, under real faults",
           .after = "run",
           .describe = [own](CLI::App& command, Request& request,
                             OptionTexts& texts) { describe_test(command, *own, request, texts); },

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "env/counted.h"
 #include "real/search/control_runs.h"
 
 namespace wavetank::real {
@@ -86,7 +87,7 @@ void SearchContext::conclude_broken_shape(size_t trial, const std::string& probl
   const ClusterShape shape = agenda.trials()[trial].shape;
   const std::string reason =
       fmt::format("with {} workers{}, and no fault: {}", shape.workers,
-                  shape.brokers == 0 ? "" : fmt::format(" and {} brokers", shape.brokers), problem);
+                  shape.brokers == 0 ? "" : " and " + quantity(shape.brokers, "broker"), problem);
   if (has_extra_worker(shape))
     agenda.excuse(trial, reason);
   else

@@ -134,7 +134,7 @@ void write_cause_summary(Html& html, const CauseSummary& summary, const scenario
   write_cause_story(html, first, &run);
   if (!first.cure.empty()) {
     const Element p(html, "p");
-    html.element("strong", "Usual cure: ");
+    html.element("strong", "Usual remedy: ");
     html.prose(first.cure);
   }
   for (size_t i = 1; i < summary.groups.size(); ++i) {

@@ -66,7 +66,7 @@ class GithubFormatTest(Checkout):
         self.wavetank(1, str(self.folder / name), "--set", KILL, "--format", "github")
         (error,) = self.annotations("error")
         self.assertRegex(error, r"^::error file=a%2Cb%3A 5%25\.yaml,line=1,title=copier")
-        self.assertRegex(error, r"%0AWhy: .*%0AUsual cure: .*%0AReproduce: wavetank test wavetank-failures/")
+        self.assertRegex(error, r"%0AWhy: .*%0AUsual remedy: .*%0AReproduce: wavetank test wavetank-failures/")
         self.assertRegex(self.summary(), r"(?s)^## Wavetank: failed.*Why: .*wavetank test wavetank-failures/")
 
     def test_only_the_option_prints_annotations(self):
