@@ -106,10 +106,18 @@ std::vector<std::string> without_help_command(std::vector<std::string> arguments
   return arguments;
 }
 
+/// In `wavetank explain --quick`, the option is the argument.
+std::vector<std::string> with_option_as_argument(std::vector<std::string> arguments) {
+  if (arguments.size() == 2 && arguments[0] == "explain" && arguments[1].starts_with("--") && arguments[1] != "--" &&
+      !arguments[1].starts_with("--help"))
+    arguments.insert(arguments.begin() + 1, "--");
+  return arguments;
+}
+
 }  // namespace
 
 ParsedCommandLine parse_command_line(const std::vector<std::string>& given) {
-  const std::vector<std::string> arguments = without_help_command(given);
+  const std::vector<std::string> arguments = with_option_as_argument(without_help_command(given));
   Request request;
   OptionTexts texts;
   CLI::App app(

@@ -166,7 +166,8 @@ void describe_reading(CLI::App& validate, CLI::App& list, CLI::App& explain, CLI
   explain
       .add_option(
           "KEY", request.key,
-          std::string("A scenario key or its last parts, a system, an event, an invariant, or a term used in reports") +
+          std::string("A scenario key or its last parts, a command, an option, a system, an event, a check, or a term "
+                      "used in reports") +
               (program().built_in ? " (default: list the common keys)" : ""))
       ->required(!program().built_in)
       ->type_name("");
@@ -175,6 +176,7 @@ void describe_reading(CLI::App& validate, CLI::App& list, CLI::App& explain, CLI
       "  wavetank explain\n"
       "  wavetank explain engine.checkpoint.interval\n"
       "  wavetank explain interval\n"
+      "  wavetank explain --baseline\n"
       "  wavetank explain checkpoint.completed\n"
       "  wavetank explain consistent-cut\n"
       "  wavetank explain vacuous");
@@ -252,10 +254,10 @@ void describe_commands(CLI::App& app, Request& request, OptionTexts& texts) {
   };
 
   group = "Run scenarios";
-  describe_run(add("run", "Run scenarios and check their output and recovery", Command::kRun), request, texts);
-  CLI::App& list = add("list", "List example scenarios, invariants or message types", Command::kList);
+  describe_run(add("run", "Simulate scenarios and check their output and recovery", Command::kRun), request, texts);
 
   group = "Write scenarios";
+  CLI::App& list = add("list", "List example scenarios, invariants or message types", Command::kList);
   CLI::App& init = add("init", "Write a commented starter scenario", Command::kInit);
   init.footer("Never overwrites a file.\n\nExamples:\n  wavetank init\n  wavetank init my-job.yaml");
   init.add_option("FILE", request.paths, "The file to create (default: scenario.yaml)")->type_name("");
@@ -265,13 +267,13 @@ void describe_commands(CLI::App& app, Request& request, OptionTexts& texts) {
         ->type_name("NAME")
         ->check(CLI::IsMember(systems).description(""));
   CLI::App& validate = add("validate", "Check scenario files without running them", Command::kValidate);
-  CLI::App& explain = add("explain", "Describe a key, system, event, invariant or term", Command::kExplain);
+  CLI::App& explain = add("explain", "Look up a key, option, check or term", Command::kExplain);
   add("events", "List the engine events that can trigger a fault", Command::kEvents)
       .footer("Examples:\n  wavetank events");
   add("schema", "Print the JSON Schema of scenario files", Command::kSchema)
       .footer("Examples:\n  wavetank schema > scenario.schema.json");
 
-  group = program().built_in ? "Search for failures and better settings" : "Search for failures";
+  group = program().built_in ? "Search for failures and compare" : "Search for failures";
   CLI::App& explore = add("explore", "Search for failures with random fault plans", Command::kExplore);
   add_choice(explore, request);
   describe_explore(explore, request, texts.seed);
@@ -300,7 +302,11 @@ void describe_commands(CLI::App& app, Request& request, OptionTexts& texts) {
   add_verbose(report, request);
   describe_history(add_parent("history", "Track results across builds"), request, texts.results);
 
-  if (!program().built_in) adapt_to_user_program(app);
+  if (program().built_in)
+    for (const char* name : {"run", "test", "import", "explain", "tune", "report"})
+      app.get_subcommand(name)->group("Main commands");
+  else
+    adapt_to_user_program(app);
 
   // Inner commands inherit their parent's group, which would be the wrong heading for them.
   for (CLI::App* outer : app.get_subcommands({}))

@@ -145,7 +145,8 @@ class HelpFormatter final : public CLI::Formatter {
 
   std::string make_option_opts(const CLI::Option* option) const override {
     std::string text = CLI::Formatter::make_option_opts(option);
-    for (const char* notation : {" REQUIRED", " Needs:"}) text.resize(std::min(text.size(), text.find(notation)));
+    for (const char* notation : {" REQUIRED", " Needs:", " Excludes:"})
+      text.resize(std::min(text.size(), text.find(notation)));
     return text.starts_with(" [=") ? text.substr(1) : text;
   }
 
@@ -161,6 +162,20 @@ class HelpFormatter final : public CLI::Formatter {
 void use_help_format(CLI::App& app) {
   app.formatter(std::make_shared<HelpFormatter>());
   app.set_help_all_flag("--help-all", "Show all options");
+}
+
+std::vector<const CLI::Option*> options_in_help_order(const CLI::App& command) {
+  std::vector<const CLI::Option*> options =
+      command.get_options([](const CLI::Option* option) { return option->get_positional(); });
+  for (const HelpGroup& group : help_groups(command))
+    options.insert(options.end(), group.options.begin(), group.options.end());
+  return options;
+}
+
+std::string usage_of_option(const CLI::Option& option) {
+  if (option.get_positional()) return option.get_name();
+  const HelpFormatter formatter;
+  return formatter.make_option_name(&option, false) + formatter.make_option_opts(&option);
 }
 
 }  // namespace wavetank::cli

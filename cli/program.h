@@ -39,6 +39,8 @@ struct Program {
   std::function<scenarios::search::SearchSpace(const SystemKind&)> search_space = {};
   /// Optional: what `explain` says of a further term, or "".
   std::function<std::string(const std::string& term)> explain = {};
+  /// Optional: the sections of the manual that belong beside a term, or "".
+  std::function<std::string(const std::string& term)> explain_rules = {};
   /// Optional: removes credentials from a usage error that quotes an argument.
   std::function<std::string(std::string_view text)> redact = {};
   /// Optional: adds `--real` and its options to `run` or `sweep`, and carries out a request that has it.

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "cli/command_descriptions.h"
 #include "cli/commands.h"
 #include "cli/output.h"
 #include "cli/problem_formats.h"
@@ -89,12 +90,13 @@ int explain_key(const Request& request) {
   const Result<std::string> key = scenarios::explain(program().systems, request.key);
   // The same word can be several of these: "restart" is a section of the engine and a part of each recovery.
   std::string text = key ? *key : "";
-  for (const std::string& other :
-       {scenarios::explain_system(program().systems, request.key),
-        scenarios::explain_event(program().systems, request.key),
-        scenarios::explain_invariant(program().systems, request.key),
-        scenarios::explain_difference(program().systems, request.key),
-        program().explain ? program().explain(request.key) : std::string(), reports::explain_word(request.key)})
+  for (const std::string& other : {scenarios::explain_system(program().systems, request.key),
+                                   scenarios::explain_event(program().systems, request.key),
+                                   scenarios::explain_invariant(program().systems, request.key),
+                                   scenarios::explain_difference(program().systems, request.key),
+                                   program().explain ? program().explain(request.key) : std::string(),
+                                   reports::explain_word(request.key), explain_command_or_option(request.key),
+                                   program().explain_rules ? program().explain_rules(request.key) : std::string()})
     text += (text.empty() || other.empty() ? "" : "\n") + other;
   if (!text.empty()) {
     say(for_this_program(text), columns(request));

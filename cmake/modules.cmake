@@ -129,8 +129,8 @@ wavetank_module(real APART real/host/loop.cc real/run/http_session.cc USES io_re
                 LINK rdkafka minizip pugixml ZLIB::ZLIB nlohmann_json::nlohmann_json Threads::Threads
                 HEADERS_OF scenarios)
 include(cmake/embed.cmake)
-wavetank_embed(real flink_launcher_files real/flink/java/* FILENAME)  # compiled later, against the user's Flink
-wavetank_embed(real built_in_recipes real/recipes/*.yaml STEM)
+wavetank_embed(real flink_launcher_files FILENAME real/flink/java/*)  # compiled later, against the user's Flink
+wavetank_embed(real built_in_recipes STEM real/recipes/*.yaml)
 wavetank_module(program/tester USES cli real HEADERS_OF scenarios)
 
 # --- The program, which joins the two. -------------------------------------------------------------------------------
@@ -138,6 +138,9 @@ wavetank_module(program/tester USES cli real HEADERS_OF scenarios)
 wavetank_module(program/model_runs USES program_tester verify_job systems HEADERS_OF systems_pipeline)
 wavetank_module(program WITHOUT program/main.cc program/demo.cc program/tester program/model_runs
                 USES program_model_runs tuning import HEADERS_OF systems_pipeline)
+# The written pages of the reference, for `wavetank explain`.
+wavetank_embed(program reference_pages PATH docs/reference/model/*.md docs/reference/systems/*.md
+               docs/reference/test/*.md docs/reference/pages.md docs/reference/results.md docs/reference/verify.md)
 
 # An object library, because each planted defect links the same main().
 add_library(${wavetank_prefix}main OBJECT program/main.cc)

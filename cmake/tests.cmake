@@ -115,6 +115,9 @@ if(TARGET wavetank-demo)
   set_tests_properties(demo_program PROPERTIES TIMEOUT 600 COST 50 LABELS cli)
 endif()
 
+add_test(NAME manual.messages COMMAND python3 tests/docs/messages_test.py WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
+set_tests_properties(manual.messages PROPERTIES TIMEOUT 300 LABELS cli)
+
 # The quick part of `./dev fidelity`.
 add_test(NAME systems.fidelity_claims COMMAND python3 tests/fidelity/claims.py $<TARGET_FILE:wavetank>
          WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})

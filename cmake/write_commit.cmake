@@ -7,6 +7,7 @@ if(EXISTS ${SOURCE}/.git)
   # Only what the program is made of: notes and tests do not change it.
   execute_process(COMMAND git --no-optional-locks -C ${SOURCE} status --porcelain -- CMakeLists.txt CMakePresets.json
                           cmake include env io sim engine faults oracle scenarios systems tuning reports import verify real cli program
+                          supervisor docs/reference
                   OUTPUT_VARIABLE changes ERROR_QUIET)
   if(commit AND changes)
     string(APPEND commit "+changes")

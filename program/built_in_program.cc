@@ -1,6 +1,7 @@
 // What the `wavetank` program adds to the library.
 #include "import/file_import.h"
 #include "program/commands.h"
+#include "program/manual_rules.h"
 #include "program/model_runs/command.h"
 #include "program/model_runs/experiment.h"
 #include "systems/built_in.h"
@@ -24,6 +25,7 @@ Program with_models(Program program) {
     return term == "fidelity" ? systems::explain_fidelity()
                               : tuning::explain_metric(term) + keys::explain_real_key(term) + of_tester(term);
   };
+  program.explain_rules = [](const std::string& term) { return explain_rules(manual_rules(), term); };
   program.run_real = [](const Request& request) {
     return run_on_real_processes(request, run_models_on_real_processes);
   };

@@ -168,7 +168,7 @@ ExtraCommand verify_command() {
   auto own = std::make_shared<VerifyRequest>();
   return {.name = "verify",
           .summary = "Check a real pipeline's output for lost and duplicated records",
-          .after = "test",
+          .after = "history",
           .describe =
               [own](CLI::App& command, Request& request, OptionTexts&) {
                 *own = {};

@@ -118,8 +118,10 @@ class Help(Case):
         self.assertIn("(default: 2m; with --real, 1h)", text)
         self.assertIn("(default: 50; with --real, 1)", text)
 
-    def test_the_commands_for_real_systems_form_a_group(self):
-        self.assertRegex(self.wavetank("--help"), r"\nTest real systems.*:\n  test .*\n  verify .*\n\n")
+    def test_the_help_leads_with_the_six_main_commands(self):
+        first_group = self.wavetank("--help").split("\n\n")[2].splitlines()
+        self.assertEqual([line.split()[0] for line in first_group],
+                         ["Main", "run", "test", "import", "explain", "tune", "report"])
 
     def test_cache_is_another_name_for_worlds(self):
         for option in "--cache", "--worlds":

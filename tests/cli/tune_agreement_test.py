@@ -18,7 +18,7 @@ from pathlib import Path
 
 BINARY = os.path.abspath(sys.argv[1])
 SEED = os.environ.get("TUNE_AGREEMENT_SEED", "1")
-REFERENCE = Path(__file__).resolve().parents[2] / "docs/reference/keys/README.md"
+REFERENCE = Path(__file__).resolve().parents[2] / "docs/reference/keys/job.md"
 
 # SPAN is drawn for each job.
 OPERATORS = {

@@ -1,0 +1,53 @@
+// What the generated pages of docs/reference share.
+#pragma once
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "env/text.h"
+#include "program/manual_rules.h"
+#include "real/services/recipe.h"
+#include "real/spec/application.h"
+#include "scenarios/text/field_list.h"
+#include "scenarios/text/fields.h"
+
+namespace wavetank::cli {
+
+inline constexpr std::string_view kGeneratedNote =
+    "<!-- Generated. To update: WAVETANK_RENEW_GOLDEN=1 ./dev test cli Manual -->";
+
+inline std::string table_cell(const std::string& text) { return replaced(text, "|", "\\|"); }
+
+/// " See A, B.", with links to the rules that name `name`; or "". `up` leads from the page to docs/reference.
+inline std::string links_to_rules(const std::string& name, std::string_view up) {
+  static const std::vector<ManualRule> kRules = manual_rules();
+  std::vector<std::string> links;
+  for (const ManualRule& rule : kRules)
+    if (std::ranges::find(rule.names, name) != rule.names.end())
+      links.push_back(fmt::format("[{}: {}]({}{}.md#{})", rule.page_title, rule.title, up, rule.page, rule.anchor));
+  return links.empty() ? "" : fmt::format(" See {}.", fmt::join(links, ", "));
+}
+
+/// The keys that only an application's scenario has.
+inline std::vector<scenarios::Field> application_fields() {
+  std::vector<scenarios::Field> fields;
+  for (const scenarios::Field& field : scenarios::all_fields({&real::application_kind(), 1}))
+    if (real::application_options().find(field.path.substr(0, field.path.find('.'))) != nullptr)
+      fields.push_back(field);
+  return fields;
+}
+
+inline std::vector<scenarios::Field> recipe_fields() {
+  scenarios::FieldList fields(real::application_kind());
+  fields.take();  // A new list has the keys of a scenario, which a recipe lacks.
+  for (const Option& key : real::recipe_options().options()) fields.add_option(key, key.name);
+  fields.add_table("timeouts.NAME", real::recipe_timeout_options());
+  return fields.take();
+}
+
+}  // namespace wavetank::cli
