@@ -1,7 +1,7 @@
 # The target wavetank-standalone: the program with its catalogue inside, and no shared library but glibc's.
 # It links the objects of the ordinary build. `./dev package` provides the static libraries.
 add_library(standalone_main OBJECT EXCLUDE_FROM_ALL cmake/standalone/main.cc cmake/standalone/embedded_catalogue.cc
-                                                    cmake/standalone/sasl_loader.cc)
+                                                    cmake/standalone/older_glibc.cc cmake/standalone/sasl_loader.cc)
 target_link_libraries(standalone_main PRIVATE wavetank::program)
 wavetank_compile(standalone_main REUSE_FROM env)
 

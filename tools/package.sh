@@ -26,14 +26,26 @@ configure_standalone() {
   cmake -B build/release -D WAVETANK_LIBRARY_SOURCES="$folder"
 }
 
+oldest_glibc=35 # Ubuntu 22.04 has 2.35
+
+# needs_no_newer_glibc PROGRAM: prints the symbols that the oldest supported glibc lacks, and fails if there are any.
+needs_no_newer_glibc() {
+  objdump --dynamic-syms "$1" | awk -v oldest="$oldest_glibc" '
+    match($0, /GLIBC_2\.[0-9]+/) && substr($0, RSTART + 8, RLENGTH - 8) + 0 > oldest { print; found = 1 }
+    END { exit found }'
+}
+
 pack_standalone() {
   step "fetching the sources of bundled libraries" configure_standalone || return 1
   compile release "the self-contained program" wavetank-standalone || return 1
   step "testing its catalogue" python3 tests/package/catalogue_test.py build/release/wavetank-standalone || return 1
   step "packing the tarball and the wheel" /usr/bin/python3 cmake/standalone/pack.py build/release build/package ||
     return 1
-  [[ $(this_release) == bookworm ]] ||
-    say "  They need this system's glibc. To build them for Debian 12 too: ./dev fresh 12 package"
+  if [[ $(this_release) == bookworm ]]; then
+    step "checking that they run with glibc 2.$oldest_glibc" needs_no_newer_glibc build/release/wavetank-standalone
+  else
+    say "  They need this system's glibc. To build them for glibc 2.$oldest_glibc: ./dev fresh 12 package"
+  fi
 }
 
 # on_bare_system RELEASE HOOK…: runs mmdebstrap's hooks on a temporary system that has the packages in /try.
