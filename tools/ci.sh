@@ -39,7 +39,7 @@ sampled_rewinds() {
 
 sampled_recipes() {
   local name options=()
-  for name in $(sample 3 postgresql mariadb nats celery rabbitmq pulsar storm spark zookeeper); do
+  for name in $(sample 3 redis postgresql mariadb nats celery rabbitmq pulsar storm spark zookeeper); do
     options+=(-k "$name")
   done
   ./dev real --recipes "${options[@]}"
@@ -104,15 +104,16 @@ prepare_ci() {
   mkdir -p build/ci
 }
 
-# Differs after any change of a file that git does not ignore.
+# Differs after any change of a file that git does not ignore. Without git, it differs at every call.
 tree_fingerprint() {
+  git rev-parse HEAD &>/dev/null || { date +%s%N; return; }
   { git rev-parse 'HEAD^{tree}'; git diff HEAD; git ls-files -z --others --exclude-standard | xargs -0 -r md5sum; } \
     2>/dev/null | md5sum | cut -c 1-12
 }
 
 # The stages run one after the other, because those with real servers need an idle machine.
 full_ci() {
-  local seed anew='' names=() name stage stage_times passed
+  local seed anew='' names=() name stage stage_times files passed
   seed=$(sample_seed)
   while (($#)); do
     case $1 in
@@ -130,13 +131,14 @@ full_ci() {
   done
   prepare_ci || return
   export WAVETANK_SAMPLE_SEED=$seed
-  stage_times=build/ci/full-$(tree_fingerprint)-$seed
-  [[ -z $anew ]] || rm -f "$stage_times"
+  files=$(tree_fingerprint)
+  stage_times=build/ci/full-$files-$seed
   touch "$stage_times"
   say "The samples follow from the seed $seed. To repeat them: ./dev ci --full --seed $seed"
   for stage in "${full_stages[@]}"; do
     name=${stage%%:*}
     ((${#names[@]} == 0)) || [[ " ${names[*]} " == *" $name "* ]] || continue
+    [[ -z $anew ]] || sed -i "/^$name\t/d" "$stage_times"
     if grep -q "^$name"$'\t0\t' "$stage_times"; then
       say "$name has passed with these files."
     else
@@ -144,12 +146,16 @@ full_ci() {
     fi
   done
   report_stages || return
+  if git rev-parse HEAD &>/dev/null && [[ $(tree_fingerprint) != "$files" ]]; then
+    say "Files have changed during the check, so the next call begins again."
+    return 1
+  fi
   passed=$(awk -F '\t' '$2 == 0' "$stage_times" | wc -l)
   say "$passed of ${#full_stages[@]} stages have passed."
 }
 
 ordinary_ci() {
-  local stage began=$SECONDS job stage_times=build/ci/stages
+  local stage began=$SECONDS job lint_status stage_times=build/ci/stages
   prepare_ci || return
   : >"$stage_times"
   # Lint needs no other stage. At the lowest priority, it uses a core whenever they leave one idle.
@@ -164,9 +170,10 @@ ordinary_ci() {
     run_stage "${stage//_/ }" "$stage"
   done
   wait "$job"
+  lint_status=$?
   trap - EXIT
   cat build/ci/background.log
-  report_stages $((SECONDS - began)) && say "All stages passed."
+  report_stages $((SECONDS - began)) && ((lint_status == 0)) && say "All stages passed."
 }
 
 ci() {

@@ -46,7 +46,7 @@ same_as_release() {
   compile "$preset" "digests, $preset" digests || return 1
   step "scenarios, $preset" print_digests "$@" || return 1
   say "  $(wc -l <"build/ci/$preset.digests") runs to compare; those that differ:"
-  ! grep -Fxvf build/ci/release.digests "build/ci/$preset.digests"
+  diff <(sort build/ci/release.digests) <(sort "build/ci/$preset.digests")
 }
 
 print_digests() {
@@ -65,6 +65,7 @@ same_digest() {
     return 1
   step "runs twice, with another heap" catalogue_digests steps "${compared[@]}" --seeds "$seed..$seed" \
     --check-determinism 1 || return 1
+  [[ -s build/ci/steps.digests ]] || return 1
   ! cut -d ' ' -f 1-3 build/ci/steps.digests | grep -Fxvf <(cut -d ' ' -f 1-3 build/ci/release.digests) || return 1
   for preset in "${presets[@]}"; do same_as_release "$preset" "$seed..$seed" "${compared[@]}" || return 1; done
 }

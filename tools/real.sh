@@ -30,6 +30,17 @@ real_flink() {
   python3 -B tests/real/flink_jobs.py build/release/wavetank "$@"
 }
 
+# enabled_supervisor_tests FILTER: runs those disabled tests, and fails unless at least one passes and none is skipped.
+enabled_supervisor_tests() {
+  local output
+  output=$(build/release/supervisor_test --gtest_also_run_disabled_tests --gtest_filter="$1" 2>&1) || {
+    echo "$output"
+    return 1
+  }
+  echo "$output"
+  grep -qE '^\[  PASSED  \] [1-9]' <<<"$output" && ! grep -qF '[  SKIPPED ]' <<<"$output"
+}
+
 # The arguments select tests.
 real_flink_kinds() {
   local venv=build/real/pyflink
@@ -59,13 +70,13 @@ real_short() {
     FlinkKinds.test_a_jar_that_forgets_its_counts_fails_under_a_kill
 }
 
-# The arguments select tests, as in `-k celery`.
+# The arguments select tests, as in `-k celery`. The full check runs those of the recipes' clients in any case.
 real_recipes() {
   with_recipe_examples || return
   step "the recipes and their examples" env PYTHONPATH="$recipe_libraries" python3 -B tests/real/recipes_test.py \
     build/release/wavetank "$@" || return
-  [ $# -gt 0 ] || step "the recipes' clients" env PYTHONPATH="$recipe_libraries" python3 -B \
-    tests/real/recipe_clients_test.py build/release/wavetank
+  [[ $# -gt 0 && -z ${WAVETANK_SAMPLE_SEED-} ]] || step "the recipes' clients" env PYTHONPATH="$recipe_libraries" \
+    python3 -B tests/real/recipe_clients_test.py build/release/wavetank
 }
 
 # The arguments select cases.
@@ -89,8 +100,7 @@ real_bad_records() {
 real_power() {
   need "${packages[@]}" postgresql sqlite3 && with_kafka && with_python_clients || return
   compile release "wavetank and the supervisor's tests" wavetank supervisor_test || return 1
-  step "databases under power failures" build/release/supervisor_test --gtest_also_run_disabled_tests \
-    --gtest_filter='*twenty_power_failures*' || return 1
+  step "databases under power failures" enabled_supervisor_tests '*twenty_power_failures*' || return 1
   step "the file sink" python3 -B tests/real/power_test.py build/release/wavetank
 }
 
@@ -130,6 +140,7 @@ real() {
     python3 -B tests/real/measure.py "$program" "${1#--}" "${@:2}"
     return
   fi
+  step "what a real run needs" "$program" test --check --deterministic || return 1
   for example in consumer kafka-streams flink; do
     step "the example $example, on real processes" "$program" run "examples/real/$example/scenario.yaml" --real \
       --failures '' --html "build/real/$example.html" || status=1

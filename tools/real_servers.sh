@@ -34,5 +34,5 @@ real_servers() {
   local -x WAVETANK_SERVERS=$PWD/build/real/servers PATH=$PATH:/usr/sbin
   need "${packages[@]}" "${real_packages[@]}" curl && with_servers || return
   compile release "the supervisor's tests" supervisor_test || return 1
-  build/release/supervisor_test --gtest_also_run_disabled_tests --gtest_filter="*the_server_${1-}*"
+  step "servers in virtual time" enabled_supervisor_tests "*the_server_${1-}*"
 }

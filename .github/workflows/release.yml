@@ -22,7 +22,8 @@ jobs:
           awk -v version="${GITHUB_REF_NAME#v}" '/^## / {found = $2 == version; next} found' CHANGELOG.md |
             sed "s|](docs/|](https://github.com/$GITHUB_REPOSITORY/blob/$GITHUB_REF_NAME/docs/|g" >build/notes.md
           test -s build/notes.md
-      - run: ./dev test </dev/null
+      - run: echo 0 >/proc/sys/kernel/apparmor_restrict_unprivileged_userns || true
+      - run: .ci/run
       - run: ./dev package --try </dev/null
       - uses: actions/upload-artifact@v4
         with:

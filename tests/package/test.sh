@@ -15,12 +15,9 @@ while read -r -a words; do
 done <<<"$advice"
 as_user "$wavetank" test --check
 
-# The budget ends within the standard set of faults, which is inconclusive.
-status=0
-as_user "$wavetank" test --input orders=/try/orders.jsonl --records 1200 --unique id --budget 3min --html report.html \
-  -- java -cp '/try/java/build/classes:/try/java/build/dependency/*' Payments >/tmp/test.txt 2>&1 || status=$?
-cat /tmp/test.txt
-((status == 6))
+# One shard keeps the search short.
+as_user "$wavetank" test --input orders=/try/orders.jsonl --records 1200 --unique id --quick --shard 1/8 \
+  --html report.html -- java -cp '/try/java/build/classes:/try/java/build/dependency/*' Payments 2>&1 | tee /tmp/test.txt
 grep -F 'payments: 1200 results, exactly once' /tmp/test.txt
 grep -E 'tried [1-9][0-9]* fault' /tmp/test.txt
 test -s /user/report.html

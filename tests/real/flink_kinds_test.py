@@ -51,6 +51,13 @@ class FlinkKinds(unittest.TestCase):
         self.assertIn("cost:", (self.folder / "model.yaml").read_text())
 
     def test_a_jar_on_the_oldest_flink(self):
+        # The examples are written for Flink 2. This job needs only the earlier parameter of open().
+        sources = self.folder / "src/main/java"
+        for name in "BufferingSink", "MissingUid", "WindowCounts":
+            (sources / f"{name}.java").unlink()
+        job = sources / "PlainField.java"
+        job.write_text(job.read_text().replace("api.common.functions.OpenContext", "configuration.Configuration")
+                       .replace("OpenContext", "Configuration"))
         subprocess.run(["mvn", "--batch-mode", "--quiet", "clean", "package", "-Dflink.version=1.17.2",
                         "-Dconnector.version=3.1.0-1.17"], cwd=self.folder, check=True)
         self.killed_run(0, "1.17", *JAR, "--set", "flink.arguments=[--fixed]")

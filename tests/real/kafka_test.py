@@ -153,17 +153,19 @@ class KafkaTest(unittest.TestCase):
         self.assertEqual((run["real"]["cause"]["pattern"], run["real"]["exact"]), ("early-commit", True))
         self.assertIn("exactly the run that the reproducer recorded", wavetank("replay", run["reproducer"]))
 
-    def application(self, code, budget, *options):
+    def application(self, code, budget, *options, settings=()):
         (self.folder / "orders.jsonl").write_text('{"id":"a","key":1,"value":2,"time":3}\n')
         done = subprocess.run([PROGRAM, "test", "--input", "orders=orders.jsonl", "--records", "100", "--unique", "id",
                                "--key", "key", "--rate", "25/s", "--budget", budget, "--json", "run.json",
-                               "--", "python3", SCENARIO.parent / "app.py", *options],
+                               *settings, "--", "python3", SCENARIO.parent / "app.py", *options],
                               cwd=self.folder, text=True, capture_output=True, check=False)
         self.assertEqual(done.returncode, code, done.stdout + done.stderr)
         return done.stdout + done.stderr
 
     def test_one_command_writes_a_scenario_and_is_inconclusive_if_its_budget_ends_within_the_standard_set(self):
-        self.assertIn("raise --budget", self.application(6, "90s"))
+        # The search soon finds this flaw of librdkafka's transactions, which no application can avoid.
+        known = "--set=known_failures={late: {cause: late-end-txn, fault: delay, reason: KAFKA-17754}}"
+        self.assertIn("raise --budget", self.application(6, "90s", settings=[known]))
         (search,) = json.loads((self.folder / "run.json").read_text())["real_searches"]
         self.assertIn("passed", {fault["state"] for fault in search["faults"]})
         self.assertRegex((self.folder / "wavetank-test.yaml").read_text(), r"(?s)exactly_once.*session.timeout.ms=6000")

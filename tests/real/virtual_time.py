@@ -292,14 +292,18 @@ def main() -> int:
         signal.signal(number, lambda *_: INTERRUPTED.set())
     table, status = ["", "| | goal | measured | |", "|---|---|---|---|"], 0
     for row in [name for name in options.names if name in ROWS] or ROWS:
-        own = [case for case in cases if case.row == row]
-        seen = measure_row(row, [case for case in own if not names or case.name in names], options.jobs)
+        own = [case for case in cases if case.row == row and (not names or case.name in names)]
+        if not own:
+            continue
+        seen = measure_row(row, own, options.jobs)
         counts = Counter(met for met, _ in seen)
-        needed, total = (20, max(22, len(own))) if row == "failures" else (len(own), len(own))
+        needed, total = (20, max(22, len(own))) if row == "failures" and not names else (len(own), len(own))
         verdict = "met" if counts[True] >= needed else "missed" if total - counts[False] < needed else "incomplete"
         text = f"{counts[True]} of {counts[True] + counts[False]} measured cases, out of {total}"
         table.append(f"| {row} | {ROWS[row][1]} | {seen[0][1] if total == len(seen) == 1 else text} | {verdict} |")
         status = status if verdict == "met" else 4
+    if len(table) == 3:
+        sys.exit("none of these cases is in these rows")
     print("\n".join(table))
     return 130 if INTERRUPTED.is_set() else status
 
