@@ -196,9 +196,11 @@ void choose_configured_checkpoints(const FlinkJob& job, FlinkChoices& choices) {
   if (!incremental_is_configured(job) || may_be_incremental(job, {}))
     choices.import_option("execution.checkpointing.incremental");
   if (backend && may_be_incremental(job, {})) choices.not_simulated("the state backend's compaction and caches");
-  if (!backend && incremental_is_configured(job))
-    choices.choose("engine.checkpoint.incremental", "true", config::Basis::kGuessed,
-                   "if the job's code selects RocksDB");
+  if (backend || !incremental_is_configured(job)) return;
+  choices.choose("engine.checkpoint.incremental", "true", config::Basis::kGuessed, "if the job's code selects RocksDB");
+  choices.unresolved("state.backend.type",
+                     "the default backend ignores incremental checkpoints; set it to rocksdb, or accept this if the "
+                     "job's code selects RocksDB");
 }
 
 void guess_object_store(Choices& choices) {
