@@ -198,10 +198,12 @@ std::string failure_legend(const scenarios::SuiteResult& suite, const FailureTab
         cycle = run->phase->cycle;
         worst |= run->phase->worst;
       }
-  const uint64_t runs = table.failures.front().runs;
-  const std::string figures = runs == 1   ? "Each failure ran once"
-                              : runs == 2 ? "Typical is the shorter and worst the longer of 2 runs"
-                                          : fmt::format("Typical is the median and worst the longest of {} runs", runs);
+  const uint64_t fewest = std::ranges::min_element(table.failures, {}, &FailureRow::runs)->runs;
+  const uint64_t runs = std::ranges::max_element(table.failures, {}, &FailureRow::runs)->runs;
+  std::string figures = fmt::format("Typical is the median and worst the longest of {}{} runs",
+                                    fewest == runs ? "" : fmt::format("{} to ", fewest), runs);
+  if (runs == 1) figures = "Each failure ran once";
+  if (fewest == 2 && runs == 2) figures = "Typical is the shorter and worst the longer of 2 runs";
   if (cycle.empty()) return figures + ".";
   return fmt::format("{}, {} the phase of the {} cycle that loses the most work.", figures,
                      !worst      ? "without"

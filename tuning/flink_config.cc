@@ -146,7 +146,9 @@ class FlinkLines {
     } else if (key == "engine.checkpoint.incremental") {
       set(since(1, 20) ? "execution.checkpointing.incremental" : "state.backend.incremental",
           checkpoint.incremental ? "true" : "false");
-      comment("Incremental checkpoints need a state backend that supports them (RocksDB).");
+      if (checkpoint.incremental)
+        comment(fmt::format("The default backend ignores incremental checkpoints. If the job has it, set {}: rocksdb.",
+                            since(1, 17) ? "state.backend.type" : "state.backend"));
     } else {
       return false;
     }

@@ -106,9 +106,11 @@ std::optional<Lever> try_lever(const TunePlan& plan, Race& race) {
   const std::optional<keys::RealSetting> real = keys::to_real(plan.base.system.kind().name, idea->key, idea->value,
                                                               {pipeline::pipeline_of(plan.base).flink_version});
   lever.sentence = fmt::format(
-      "{} more than the interval. With {} at {}, {}{} in one simulated failure.", idea->name,
+      "{} more than the interval. With {} at {}, {} in one simulated failure.{}", idea->name,
       real ? real->line : lever.settings.front(), plan.candidates[*place].values.front(), fmt::join(gains, ", "),
-      lever.meets_limits && !race.winner() && plan.has_own_limits() ? ", within your limits," : "");
+      lever.meets_limits && !race.winner() && plan.has_own_limits()
+          ? " That failure met your limits, but another may not, so tune again with this setting."
+          : "");
   return lever;
 }
 
