@@ -16,6 +16,9 @@ namespace {
 constexpr systems::SettingRow kSearchedSettings[] = {
     systems::fixed("workload.columns", "each generated source has its own columns"),
     systems::fixed("engine.restart.attempts|engine.restart.within|rescale*.attempts", systems::kGivesUp),
+    systems::fixed("engine.checkpoint.sync_cost|engine.checkpoint.level_size|engine.checkpoint.compaction_cost|"
+                   "engine.store.request_time",
+                   "the Flink profiles set them"),
     {"cluster.replication",
      "kafka; cluster.brokers=3; cluster.replicas=3; cluster.min_in_sync=2|"
      "kafka; cluster.brokers=3; cluster.replicas=2; cluster.min_in_sync=1",
@@ -35,8 +38,6 @@ constexpr systems::SettingRow kSearchedSettings[] = {
     systems::fixed("engine.checkpoint.observed|engine.checkpoint.turnover|engine.checkpoint.upload_time|"
                    "engine.checkpoint.upload_rate",
                    "they repeat what was measured on one real job"),
-    systems::fixed("engine.checkpoint.sync_cost|engine.checkpoint.level_size|engine.checkpoint.compaction_cost",
-                   "the Flink profiles set them"),
     {"engine.checkpoint.incremental|engine.local_recovery", "true", 35},
     {"engine.standby_workers", "1", 12},
     {"engine.startup.warmup_percent", "150"},
