@@ -132,7 +132,11 @@ class Tune(unittest.TestCase):
 
     def test_a_setting_that_ends_the_job_is_not_recommended(self):
         settings = ["engine.restart.strategy=fixed", "engine.restart.initial=5s", "engine.restart.scope=job"]
-        _, tuning = self.tune(FLINK_JOB, "engine.restart.attempts=0,1,30", runs=6, settings=settings)
+        # A shuffle reveals the crash before the heartbeats do, so the first attempts still deploy to the dead worker.
+        job = FLINK_JOB.replace("  sinks: {copies: {from: events}}",
+                                "  operators: {sums: {from: events, running_aggregate: {}}}\n"
+                                "  sinks: {copies: {from: sums}}").replace("200ms", "50ms")
+        _, tuning = self.tune(job, "engine.restart.attempts=0,1,30", runs=6, settings=settings)
         self.assertEqual(self.chosen(tuning)["values"], ["0"])
         self.assertIn("a run violates", tuning["candidates"][1]["trouble"])
         self.assertIn("never resets", tuning["candidates"][2]["trouble"])
