@@ -1,9 +1,7 @@
 // The rules of the manual's reference, which `wavetank explain` prints beside the key, option or check that they name.
 //
-// A rule is a `##` section of a page in docs/reference. The line after its heading lists the names:
-//
-//   ## Resuming a search
-//   <!-- explain: --resume, --budget -->
+// A rule is a `##` section of a page in docs/reference. The line after its heading lists the names, as in
+// `<!-- explain: --resume, --budget -->`.
 #pragma once
 
 #include <span>

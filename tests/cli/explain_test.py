@@ -8,7 +8,7 @@ from program_case import ProgramCase, main
 class Explain(ProgramCase):
     def test_an_option_is_shown_with_its_commands_and_its_rule(self):
         text = self.wavetank(0, "explain", "--resume")
-        self.assertRegex(text, r"^--resume FILE, an option of test ")
+        self.assertRegex(text, r"^--resume FILE, an option of test\b")
         self.assertIn("test/search", text)
 
     def test_a_command_is_shown_with_its_summary(self):

@@ -55,7 +55,7 @@ constexpr std::string_view kChecksSettings = R"(
 
 Some violations are the correct behaviour of the configured system. The report then names the setting and a safe value
 (`setting` and `advice` in JSON), and the run still fails. Without the evidence below, no setting is named.
-The table has the barrier engine's settings; the [other systems](model/systems) name theirs.
+The table has the barrier engine's settings; the [other systems](systems) name theirs.
 
 | Setting | Failure | Evidence required |
 |---|---|---|
