@@ -15,7 +15,8 @@ from pathlib import Path
 
 PROGRAM = os.path.abspath(sys.argv[1])
 ROOT = Path(__file__).resolve().parents[2]
-SHORT_TIMERS = "execution.checkpointing.interval=3s, heartbeat.interval=1s, heartbeat.timeout=5s"
+# Flink 1.17 takes the heartbeats only in milliseconds.
+SHORT_TIMERS = "execution.checkpointing.interval=3s, heartbeat.interval=1000, heartbeat.timeout=5000"
 KILL = ["--set", "inputs.orders.records=40", "--set", "inputs.orders.rate=4/s",
         "--set", "faults=[{on: {event: checkpoint.completed, since: 4s}, kill: worker-1, restart_after: 1s}]"]
 JAR = ["plain-field.yaml", "--set", f"flink.properties=[{SHORT_TIMERS}, state.backend.type=hashmap]", *KILL]
@@ -53,14 +54,17 @@ class FlinkKinds(unittest.TestCase):
     def test_a_jar_on_the_oldest_flink(self):
         # The examples are written for Flink 2. This job needs only the earlier parameter of open().
         sources = self.folder / "src/main/java"
-        for name in "BufferingSink", "MissingUid", "WindowCounts":
-            (sources / f"{name}.java").unlink()
+        for source in list(sources.iterdir()):
+            if source.stem not in ("PlainField", "Json", "Topics"):
+                source.unlink()
         job = sources / "PlainField.java"
         job.write_text(job.read_text().replace("api.common.functions.OpenContext", "configuration.Configuration")
                        .replace("OpenContext", "Configuration"))
         subprocess.run(["mvn", "--batch-mode", "--quiet", "clean", "package", "-Dflink.version=1.17.2",
                         "-Dconnector.version=3.1.0-1.17"], cwd=self.folder, check=True)
-        self.killed_run(0, "1.17", *JAR, "--set", "flink.arguments=[--fixed]")
+        self.killed_run(0, "1.17", "plain-field.yaml", *KILL, "--set", "flink.arguments=[--fixed]", "--set",
+                        f"flink.properties=[{SHORT_TIMERS}, state.backend.type=hashmap, "
+                        "'state.checkpoints.dir=s3://shop/checkpoints']")
 
     def test_a_sql_script(self):
         self.killed_run(0, "2", *SQL, "--set", "flink.table_properties=['totals:properties.shop.password=planted1']",
