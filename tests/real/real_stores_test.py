@@ -55,11 +55,12 @@ class Stores(unittest.TestCase):
             self.assertRegex(text, rf"{output}: 100 results expected, \d+ (lost|missing after)")
 
     def test_the_windowed_job_passes(self):
-        self.wavetank(0, "avro-windows")
+        self.wavetank(0, "avro-windows", options=["--quick"])
 
     def test_the_search_finds_windows_that_are_not_restored(self):
-        self.assertRegex(self.wavetank(1, "avro-windows", "workers.command=[python3, revenue.py, --no-restore]"),
-                         r"total \d+, expected \d+")
+        text = self.wavetank(1, "avro-windows", "workers.command=[python3, revenue.py, --no-restore]",
+                             options=["--quick", "--shrink=0s"])
+        self.assertRegex(text, r"total \d+, expected \d+")
 
     def test_an_own_registry_may_change_its_ids_and_a_failed_command_is_no_empty_table(self):
         (self.folder / "registry.py").write_text(OWN_REGISTRY)
