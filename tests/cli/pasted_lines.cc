@@ -47,6 +47,7 @@ spec:
   flinkConfiguration:
     execution.checkpointing.interval: 30s
     execution.checkpointing.dir: s3://bucket/checkpoints
+    state.backend.type: rocksdb
 )";
 
 std::vector<LinkedExample> linked_examples() {
@@ -65,7 +66,7 @@ std::vector<LinkedExample> linked_examples() {
 )"},
       {"flink_standalone", "barrier", "config.yaml",
        "execution:\n  checkpointing: {interval: 30s, unaligned: true}\nparallelism.default: 3\n"
-       "high-availability.type: kubernetes\nrestart-strategy.type: failure-rate\n",
+       "high-availability.type: kubernetes\nrestart-strategy.type: failure-rate\nstate.backend.type: rocksdb\n",
        "flink_version: 1.20.1\n"},
       {"streams", "kafka-streams", "streams.properties",
        "application.id=job\nprocessing.guarantee=exactly_once_v2\nmain.consumer.session.timeout.ms=40000\n"},
