@@ -103,6 +103,10 @@ bool has_serial_numbers(const std::string& column, const std::vector<Row>& rows)
   return *numbers.rbegin() - *numbers.begin() < static_cast<long double>(2 * numbers.size() + kReservedSerials);
 }
 
+bool has_ids_of_input(const std::string& column, const std::vector<Row>& rows, const InputIndex& input) {
+  return *numbers_in_column(column, rows).begin() > 1 && input.origin_of(column_texts(rows).at(column)) != nullptr;
+}
+
 std::string find_serial_id(const std::string& name, const std::vector<Row>& rows, const InputIndex& input) {
   const auto columns = column_texts(rows);
   std::multiset<std::string> origins;

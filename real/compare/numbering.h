@@ -15,6 +15,9 @@ bool names_id(const std::string& field);
 /// Whether each row has another integer in `column`, and they are as dense as those of a database's sequence.
 bool has_serial_numbers(const std::string& column, const std::vector<Row>& rows);
 
+/// Whether the integers in `column`, which each row has, are the input's. A counter from 0 or 1 can be so by accident.
+bool has_ids_of_input(const std::string& column, const std::vector<Row>& rows, const InputIndex& input);
+
 /// The column in which the table `name` numbers its rows from 1, beside fields of the input: `id`, or `order_id` in
 /// `orders`. "" if it has none.
 std::string find_serial_id(const std::string& name, const std::vector<Row>& rows, const InputIndex& input);

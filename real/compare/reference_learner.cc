@@ -109,7 +109,8 @@ class ReferenceLearner {
           !id.empty() && !is_stated_field(id, spec_))
         leave_out_generated(reference_.serial_id = id);
     for (const auto& [field, value] : rows.front().fields)
-      if (may_be_generated_id(field, rows, spec_) && !runs_agree() && runs_agree(field))
+      if (may_be_generated_id(field, rows, spec_) && !runs_agree() && runs_agree(field) &&
+          !has_ids_of_input(field, rows, runs_.input))
         return leave_out_generated(field);
   }
 

@@ -75,6 +75,17 @@ TEST_F(ReferenceVerdict, timestamps_generated_ids_and_host_names_are_left_out) {
   EXPECT_EQ(judged(stamped(1), stamped(2), without(stamped(3), 0)), "violated, 1 lost");
 }
 
+TEST_F(ReferenceVerdict, the_id_of_the_input_is_not_left_out_because_a_varying_flag_has_equal_totals) {
+  const auto flagged = [](int run) {
+    return each_order([&](int order) {
+      return StoredRecord{.value = fmt::format(R"({{"id": {}, "flag": {}}})", 100 + order, order == run)};
+    });
+  };
+  EXPECT_TRUE(judged(flagged(1), flagged(2), flagged(3)).starts_with("waived"));
+  EXPECT_NE(waiver().find("`ignore: [flag]`"), std::string::npos) << waiver();
+  EXPECT_EQ(judged(flagged(1), flagged(2), without(flagged(3), 0)), "violated, 1 lost");
+}
+
 TEST_F(ReferenceVerdict, a_count_that_differs_between_the_references_rules_out_a_pass) {
   const auto counted = [](bool reversed) {
     return each_order([&](int order) {
