@@ -15,7 +15,6 @@ constexpr uint16_t kLowestOutgoingPort = 32768;
 /// From the fork of a process to its exec.
 constexpr Duration kLongestStart = 2_s;
 constexpr Duration kListenRetry = 1_ms;
-constexpr Duration kVanishedEndPoll = 500_ms;
 
 }  // namespace
 
@@ -142,10 +141,11 @@ void Relay::find_vanished_ends() {
     if (is_new) entry->second = rules_.connections_of(node);
     return entry->second;
   };
-  bool may_find_more = false;
-  for (const auto& [number, connection] : connections_) may_find_more |= connection->find_vanished_end(connections_of);
-  if (!may_find_more || std::exchange(searches_again_, true)) return;
-  loop_.call_at(loop_.now() + kVanishedEndPoll, [this] {
+  Time next = Time::never();
+  for (const auto& [number, connection] : connections_)
+    next = std::min(next, connection->find_vanished_end(connections_of));
+  if (next == Time::never() || std::exchange(searches_again_, true)) return;
+  loop_.call_at(next, [this] {
     searches_again_ = false;
     find_vanished_ends();
   });

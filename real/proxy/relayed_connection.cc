@@ -14,6 +14,9 @@ constexpr size_t kMostQueuedOnSlowLink = size_t{64} << 10;
 constexpr uint64_t kPiecesPerSecond = 20;
 /// Linux's longest wait between two retransmissions.
 constexpr Duration kLongestTcpBackoff = 120_s;
+/// During a one-way cut, the relay retransmits a sender's data until it finds that the sender has timed out.
+constexpr Duration kPollDuringCut = 100_ms;
+constexpr Duration kPollAfterCut = 500_ms;
 
 }  // namespace
 
@@ -131,17 +134,17 @@ void RelayedConnection::power_off(NodeId node, std::set<PortPair>& ports) {
     forget();
 }
 
-bool RelayedConnection::find_vanished_end(const std::function<const std::optional<TcpEnds>&(NodeId)>& connections_of) {
+Time RelayedConnection::find_vanished_end(const std::function<const std::optional<TcpEnds>&(NodeId)>& connections_of) {
   const bool is_one_way = is_cut(client_, server_) != is_cut(server_, client_);
-  if (closed_ || !server_.socket || (is_cut() ? !is_one_way : loop_.now() > watched_until_)) return false;
+  if (closed_ || !server_.socket || (is_cut() ? !is_one_way : loop_.now() > watched_until_)) return Time::never();
   for (Side* side : {&client_, &server_}) {
     const std::optional<TcpEnds>& ends = connections_of(side->node);
-    if (!ends) return false;
+    if (!ends) return Time::never();
     if (side->ending == Ending::kNone && !ends->contains(side->socket->ports().reversed())) vanish(*side);
   }
   apply_cuts();
   advance();
-  return true;
+  return loop_.now() + (is_one_way ? kPollDuringCut : kPollAfterCut);
 }
 
 void RelayedConnection::vanish(Side& side) {

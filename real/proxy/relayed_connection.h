@@ -68,8 +68,8 @@ class RelayedConnection : public std::enable_shared_from_this<RelayedConnection>
   void forget();
   void power_off(NodeId node, std::set<PortPair>& ports);
   /// An end can time out during a cut, or at its next retransmission, and no packet says so. `connections_of` is as in
-  /// RelayRules. Returns whether that can still happen.
-  bool find_vanished_end(const std::function<const std::optional<TcpEnds>&(NodeId)>& connections_of);
+  /// RelayRules. Returns when to look again, or Time::never() if that can no longer happen.
+  Time find_vanished_end(const std::function<const std::optional<TcpEnds>&(NodeId)>& connections_of);
 
  private:
   enum class Ending : uint8_t { kNone, kClosed, kReset, kVanished };

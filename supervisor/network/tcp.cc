@@ -21,6 +21,7 @@ constexpr size_t kInitialWindow = 10 * kSegmentSize;
 constexpr uint64_t kWritesPerSplit = 4;
 constexpr Duration kTimeWait = 60_s;
 constexpr Duration kFirstBackoff = 200_ms;
+constexpr Duration kProbeOfSeveralSegments = 10_ms;
 constexpr Duration kLongestBackoff = 120_s;
 constexpr Duration kRetransmissionLimit = 924'600_ms;  // tcp_retries2 = 15
 constexpr Duration kOrphanLimit = 102'200_ms;          // 8 retries, once the program has closed the socket
@@ -193,8 +194,11 @@ void Tcp::read_wire(Socket& socket) {
 void Tcp::transmit(Socket& socket) {
   if (socket.state != State::kEstablished || (socket.unsent.empty() && socket.fin_sent == socket.fin_queued)) return;
   const bool limited = links_[{socket.local.address, socket.remote.address}].bits_per_second != kUnlimited;
-  if (!has_round_trip(socket) && !std::exchange(socket.retransmitting, true))
-    retransmit(socket, timeline_.now(), kFirstBackoff);
+  if (!has_round_trip(socket) && !std::exchange(socket.retransmitting, true)) {
+    // A tail loss probe precedes the first timeout. That of a single segment waits for a delayed acknowledgement.
+    const Duration probe = socket.unsent.size() <= kSegmentSize ? kFirstBackoff : kProbeOfSeveralSegments;
+    retransmit(socket, timeline_.now() + probe + kFirstBackoff, probe);
+  }
   if (!reaches_peer(socket) || socket.backs_off || (limited && socket.in_flight != 0)) return;
   std::string data =
       socket.unsent.substr(0, limited || socket.retransmitting ? kInitialWindow - socket.unacknowledged : kSendWindow);
@@ -226,6 +230,7 @@ void Tcp::send_data(Socket& socket, std::string data, bool fin) {
   });
 }
 
+/// `since` is the time of the first timeout, from which Linux counts its limits.
 void Tcp::retransmit(Socket& socket, Time since, Duration backoff) {
   const Time limit = since + (user_timeout(socket) != 0_s ? user_timeout(socket) : kRetransmissionLimit);
   timeline_.at(std::min(timeline_.now() + backoff, limit), [this, &socket, since, backoff, limit] {
@@ -233,8 +238,9 @@ void Tcp::retransmit(Socket& socket, Time since, Duration backoff) {
     if (timeline_.now() >= (socket.wire ? limit : std::min(limit, since + kOrphanLimit)))
       return close(socket, ETIMEDOUT);
     if (reaches_peer(socket)) socket.peer->last_heard = timeline_.now();
-    socket.backs_off = !has_round_trip(socket);
-    if (socket.backs_off) return retransmit(socket, since, std::min(backoff * 2, kLongestBackoff));
+    socket.backs_off = !has_round_trip(socket) && timeline_.now() >= since;
+    if (!has_round_trip(socket))
+      return retransmit(socket, since, socket.backs_off ? std::min(backoff * 2, kLongestBackoff) : kFirstBackoff);
     socket.retransmitting = false;
     socket.unacknowledged = 0;
     socket.peer->state == State::kClosed ? reset(*socket.peer) : transmit(socket);

@@ -18,8 +18,9 @@ PAIRS = json.loads(Path(sys.argv[3]).read_text())
 PORT = 7000
 END = 10.0
 LAST_PERIOD = 1.2  # an end that gets a byte in it has seen data
-# The two sides have different timers, so that a one-way cut does not depend on which expires first.
-PROBES, USER_TIMEOUT_MS, READ_TIMEOUT = {"client": (1, 400, 1.0), "server": (3, 1900, 3.5)}[SIDE]
+# The two sides have different timers, so that a one-way cut does not depend on which expires first. For the same
+# reason, no timeout coincides with a retransmission, which follows the first one after 400, 1,200 and 2,800 ms.
+PROBES, USER_TIMEOUT_MS, READ_TIMEOUT = {"client": (1, 250, 1.0), "server": (3, 1900, 3.5)}[SIDE]
 WRITES = {"write": [n / 4 + 0.125 for n in range(40)], "late": [6.25, 6.75]}
 WRITES["both"] = WRITES["write"]
 CONNECTS_AT = {"before": 0.0, "during": 2.2, "after": 7.5}

@@ -74,6 +74,23 @@ TEST_F(Supervised, data_arrives_with_the_first_retransmission_after_a_partition)
   EXPECT_EQ(on_two_nodes(probe), "read=5 after=51 ");
 }
 
+// On Linux, one segment is repeated after 0.2, 0.4, 0.8, 1.7 and 3.3 s, and several after 0.01, 0.2, 0.6, 1.5 and 3.1
+// s.
+TEST_F(Supervised, a_tail_loss_probe_delays_the_retransmissions_of_a_single_segment) {
+  const auto after_partition = [](size_t bytes) {
+    return [bytes](const TwoNodes& nodes) {
+      limit_both_ways(0);
+      send_bytes(nodes.client, bytes);
+      sleep_for(1500_ms);
+      limit_both_ways(kUnlimited);
+      read_some(nodes.server);
+      nodes.note_seconds();
+    };
+  };
+  EXPECT_EQ(on_two_nodes(after_partition(5)), "after=1 ");
+  EXPECT_EQ(on_two_nodes(after_partition(5000)), "after=3 ");
+}
+
 TEST_F(Supervised, a_sender_times_out_and_its_peer_is_reset_when_it_next_writes) {
   const auto probe = [](const TwoNodes& nodes) {
     limit_both_ways(0);
@@ -84,7 +101,7 @@ TEST_F(Supervised, a_sender_times_out_and_its_peer_is_reset_when_it_next_writes)
     send_bytes(nodes.server, 1);
     note("server", read_some(nodes.server));
   };
-  EXPECT_EQ(on_two_nodes(probe), "client=ETIMEDOUT after=924 server=ECONNRESET ");
+  EXPECT_EQ(on_two_nodes(probe), "client=ETIMEDOUT after=925 server=ECONNRESET ");
 }
 
 TEST_F(Supervised, without_acknowledgements_one_window_arrives_and_nothing_twice) {
