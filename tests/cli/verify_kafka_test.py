@@ -158,7 +158,9 @@ class Recovering(VerifyCase):
                 cluster.commit("g", "in", {0: 20, 1: 20})
                 for request in requests:
                     cluster.fail(request, error, 3)
-                return *self.against(cluster, "--group", "g"), [cluster.errors_left(request) for request in requests]
+                # All attempts run at once, so the default timeout can expire on a busy machine.
+                result = self.against(cluster, "--group", "g", "--kafka-timeout", "1min")
+                return *result, [cluster.errors_left(request) for request in requests]
 
         with ThreadPoolExecutor(len(RETRIABLE)) as pool:
             for name, (status, printed, left) in zip(RETRIABLE, pool.map(attempt, RETRIABLE.values()), strict=True):
