@@ -13,6 +13,9 @@ HERE = pathlib.Path(__file__).parent
 # The test suite builds the first two anyway. The others are in small units of three other systems.
 SAMPLE = ("restored_commit_dropped", "address_sent", "kafka_markers_not_resent", "spark_ignore_batch_id",
           "zookeeper_missed_watch")
+# A defect can make the tester wait for ever. Unlike subprocess, `timeout` also stops the processes that a test starts.
+TIME_LIMIT = ("timeout", "10m")
+TIMED_OUT = 124
 
 
 def header(patch):
@@ -68,11 +71,13 @@ def failing_test(build, name, fields):
     """For a defect of the tester itself. Empty if an assertion of the named test fails with it, and none without it."""
     script, test = fields["Scenario"].split()
     planted, healthy = (
-        subprocess.run([sys.executable, script, os.path.abspath(f"{build}/{program}"), "scenarios/catalog", test],
-                       stdin=subprocess.DEVNULL, capture_output=True, text=True)
+        subprocess.run([*TIME_LIMIT, sys.executable, script, os.path.abspath(f"{build}/{program}"), "scenarios/catalog",
+                        test], stdin=subprocess.DEVNULL, capture_output=True, text=True)
         for program in (f"wavetank-{name}", "wavetank"))
     if healthy.returncode != 0:
         return f"the healthy program fails {test}"
+    if planted.returncode == TIMED_OUT:
+        return f"{test} does not end"
     return "" if "FAILED (failures=" in planted.stderr else f"not caught by {test}"
 
 
