@@ -87,7 +87,10 @@ class JUnit(unittest.TestCase):
 
     def test_a_suite_that_was_interrupted(self):
         program = self.start("smoke", "worker-killed", "--seeds", "5000", "-j1")
-        time.sleep(2)
+        runs = set()
+        while len(runs) < 2 and program.poll() is None:
+            runs.update(children(program.pid))
+            time.sleep(0.01)
         program.send_signal(signal.SIGINT)
         self.assertEqual(program.wait(), 130)
         self.assertGreaterEqual(self.elements().count("testcase"), 1)
