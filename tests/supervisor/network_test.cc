@@ -74,8 +74,7 @@ TEST_F(Supervised, data_arrives_with_the_first_retransmission_after_a_partition)
   EXPECT_EQ(on_two_nodes(probe), "read=5 after=51 ");
 }
 
-// On Linux, one segment is repeated after 0.2, 0.4, 0.8, 1.7 and 3.3 s, and several after 0.01, 0.2, 0.6, 1.5 and 3.1
-// s.
+// Linux repeats one segment after 0.2, 0.4, 0.8, 1.7 and 3.3 s, and several after 0.01, 0.2, 0.6, 1.5 and 3.1 s.
 TEST_F(Supervised, a_tail_loss_probe_delays_the_retransmissions_of_a_single_segment) {
   const auto after_partition = [](size_t bytes) {
     return [bytes](const TwoNodes& nodes) {
