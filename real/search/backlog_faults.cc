@@ -27,6 +27,7 @@ class BacklogFaults {
           {group_of_signal(kind),
            fmt::format("a worker {} while it works off a backlog", verb_of_signal(kind)),
            {hold(), maker_.signal(kind, amid_backlog(), strike().target())}});
+    if (write_ != nullptr && !pulls()) add_later_stop();
     if (maker_.profile.in_group || maker_.profile.workers > 1) add_handover();
   }
 
@@ -64,6 +65,17 @@ class BacklogFaults {
     trigger.since = kReleased;
     if (write_ == nullptr) trigger.at = std::clamp(1_ms * (maker_.profile.amid_backlog / 1_ms), 1_ms, kLatestStrike);
     return trigger;
+  }
+
+  /// The length of a held reply varies, so the first signal can come at the last record of a batch, where it finds
+  /// nothing. Of two consecutive records, at most one ends a batch of several.
+  void add_later_stop() const {
+    faults::Trigger later = amid_backlog();
+    later.nth += write_->per_record;
+    add({row_of_nodes(role_, false), column_of_signal("stop")},
+        {group_of_signal("stop"),
+         "a worker gets SIGTERM one record later in a backlog",
+         {hold(), maker_.signal("stop", later, strike().target())}});
   }
 
   /// Slow replies keep the backlog in flight until the others have noticed the change.

@@ -25,12 +25,17 @@ class Backlog(RealProcesses):
         shutil.copy(Path(__file__).with_name("batch_queue_app.py"), self.folder)
         (self.folder / "orders.txt").write_text("o-1001\n")
 
+    def failed_faults(self, scenario):
+        (search,) = self.results(1, scenario, "--quick", "--shrink=0s")["real_searches"]
+        return [each["description"] for each in search["faults"] if each["state"] == "failed"]
+
     def test_a_worker_that_drops_the_rest_of_its_batch_at_sigterm_is_found(self):
-        for sink in ("file", "list"):
-            with self.subTest(sink):
-                (search,) = self.results(1, batches(sink, "drop-rest"), "--quick", "--shrink=0s")["real_searches"]
-                failed = [each["description"] for each in search["faults"] if each["state"] == "failed"]
-                self.assertEqual(failed, ["a worker gets SIGTERM while it works off a backlog"], self.text)
+        self.assertEqual(self.failed_faults(batches("file", "drop-rest")),
+                         ["a worker gets SIGTERM while it works off a backlog"], self.text)
+
+    def test_it_is_also_found_if_the_first_signal_comes_at_the_end_of_a_batch(self):
+        self.assertEqual(self.failed_faults(batches("list", "drop-rest", "threes")),
+                         ["a worker gets SIGTERM one record later in a backlog"], self.text)
 
 
 if __name__ == "__main__":

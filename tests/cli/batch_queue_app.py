@@ -1,6 +1,7 @@
-"""A worker that takes batches from a Redis list. Usage: batch_queue_app.py file|list [drop-rest].
+"""A worker that takes batches from a Redis list. Usage: batch_queue_app.py file|list [drop-rest] [threes].
 
 A batch stays in the list until it is done. With `drop-rest`, a SIGTERM also removes what was fetched and not written.
+With `threes`, a batch has three orders, unless they take too long to arrive.
 """
 
 import os
@@ -40,9 +41,18 @@ def write(order):
         os.fsync(done.fileno())
 
 
+def fetch():
+    if "threes" not in sys.argv:
+        return call("LRANGE orders 0 99")
+    deadline = time.monotonic() + 0.3
+    while int(call("LLEN orders")[1:]) < 3 and time.monotonic() < deadline:
+        time.sleep(0.02)
+    return call("LRANGE orders 0 2")
+
+
 print("reading", flush=True)
 while not stopping.is_set():
-    orders = call("LRANGE orders 0 99")
+    orders = fetch()
     for order in orders:
         if stopping.is_set() and "drop-rest" in sys.argv:
             break
