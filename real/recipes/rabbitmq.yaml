@@ -113,7 +113,7 @@ receive: |
       Queue = iolist_to_binary(lists:join(" ", Words)),
       depth(Channel, Queue),
       io:format("ready~n"),
-      serve(Channel, Queue, 200).
+      serve(Channel, Queue, 2000).
   depth(Channel, Queue) ->
       case amqp_channel:call(Channel, #'queue.declare'{queue = Queue, passive = true}) of
           #'queue.declare_ok'{consumer_count = 0, message_count = Depth} -> Depth;
@@ -124,18 +124,18 @@ receive: |
                 "as in `from: exchange NAME`, or the output of the program that reads it~n", [Queue]),
       halt(1).
   % A program that polls is no consumer either, so the first messages must stay in the queue for a while.
-  watch(_, _, Depth, 0) -> Depth;
-  watch(Channel, Queue, Before, Looks) ->
-      timer:sleep(10),
+  % The depth is read without a pause, because the next message can replace a taken one within a round trip.
+  watch(Channel, Queue, Before, Until) ->
       Depth = depth(Channel, Queue),
       Depth >= Before orelse refuse(Queue),
-      watch(Channel, Queue, Depth, Looks - 1).
-  serve(Channel, Queue, Looks) ->
+      case now_ms() < Until of true -> watch(Channel, Queue, Depth, Until); false -> Depth end.
+  now_ms() -> erlang:monotonic_time(millisecond).
+  serve(Channel, Queue, WatchMs) ->
       "\n" = io:get_line(""),
       Depth = depth(Channel, Queue),
-      Depth > 0 andalso take(Channel, Queue, watch(Channel, Queue, Depth, Looks)),
+      Depth > 0 andalso take(Channel, Queue, watch(Channel, Queue, Depth, now_ms() + WatchMs)),
       io:format("ok~n"),
-      serve(Channel, Queue, case Depth of 0 -> Looks; _ -> 0 end).
+      serve(Channel, Queue, case Depth of 0 -> WatchMs; _ -> 0 end).
   take(_, _, 0) -> ok;
   take(Channel, Queue, Count) ->
       {#'basic.get_ok'{delivery_tag = Tag, redelivered = Again}, #amqp_msg{payload = Body}} =
