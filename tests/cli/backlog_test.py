@@ -33,6 +33,12 @@ class Backlog(RealProcesses):
         self.assertEqual(self.failed_faults(batches("file", "drop-rest")),
                          ["a worker gets SIGTERM while it works off a backlog"], self.text)
 
+    def test_one_of_the_two_signals_finds_it_in_batches_of_any_length(self):
+        """Which one depends on the length of the held reply, and so on the environment."""
+        self.assertIn(self.failed_faults(batches("list", "drop-rest")),
+                      (["a worker gets SIGTERM while it works off a backlog"],
+                       ["a worker gets SIGTERM one record later in a backlog"]), self.text)
+
     def test_it_is_also_found_if_the_first_signal_comes_at_the_end_of_a_batch(self):
         self.assertEqual(self.failed_faults(batches("list", "drop-rest", "threes")),
                          ["a worker gets SIGTERM one record later in a backlog"], self.text)
