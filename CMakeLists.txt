@@ -1,5 +1,5 @@
 # Wavetank: one static library per module, the library for other projects, the command-line program and the tests.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(wavetank VERSION 0.7.0 LANGUAGES CXX)
 
 option(WAVETANK_BUILD_PROGRAM "Build the wavetank program and its built-in systems" ${PROJECT_IS_TOP_LEVEL})

@@ -16,10 +16,10 @@ void drop_last_zeros(Decimal& value) {
   for (; value.decimals > 0 && value.digits % 10 == 0; --value.decimals) value.digits /= 10;
 }
 
-tl::unexpected<Error> no_number(std::string_view text) {
+std::unexpected<Error> no_number(std::string_view text) {
   return make_error(ErrorCode::kInvalid, fmt::format("'{}' is not a number", escape::excerpt(text)));
 }
-tl::unexpected<Error> too_many_digits(std::string_view text) {
+std::unexpected<Error> too_many_digits(std::string_view text) {
   return make_error(ErrorCode::kInvalid, fmt::format("'{}' has too many digits", escape::excerpt(text)));
 }
 

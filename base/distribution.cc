@@ -141,7 +141,7 @@ constexpr Family kFamilies[] = {
     {"lognormal", {"p50", "p99"}, 2, "lognormal(p50: 1ms, p99: 8ms)"},
 };
 
-tl::unexpected<Error> invalid(std::string message) { return make_error(ErrorCode::kInvalid, std::move(message)); }
+std::unexpected<Error> invalid(std::string message) { return make_error(ErrorCode::kInvalid, std::move(message)); }
 
 Result<Duration> parse_argument(const Family& family, size_t position, std::string_view text,
                                 std::array<bool, 2>& given, std::array<Duration, 2>& values) {
@@ -171,7 +171,7 @@ Result<std::array<Duration, 2>> parse_arguments(const Family& family, std::strin
   for (size_t position = 0; !trimmed(list).empty(); ++position) {
     const size_t comma = list.find(',');
     auto parsed = parse_argument(family, position, trimmed(list.substr(0, comma)), given, values);
-    if (!parsed) return tl::unexpected<Error>(parsed.error());
+    if (!parsed) return std::unexpected<Error>(parsed.error());
     list = comma == std::string_view::npos ? std::string_view() : list.substr(comma + 1);
   }
   for (size_t i = 0; i < family.count; ++i)
@@ -261,7 +261,7 @@ Result<Distribution> Distribution::parse(std::string_view text) {
   for (const Family& family : kFamilies) {
     if (family.name != name) continue;
     auto arguments = parse_arguments(family, text.substr(open + 1, text.size() - open - 2));
-    if (!arguments) return tl::unexpected<Error>(arguments.error());
+    if (!arguments) return std::unexpected<Error>(arguments.error());
     const auto [first, second] = *arguments;
     if (family.count == 2 && second < first)
       return invalid(fmt::format("{} must not exceed {}", family.arguments[0], family.arguments[1]));

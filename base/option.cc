@@ -117,11 +117,11 @@ struct Expected {
 };
 
 /// "'TEXT' PREDICATE".
-tl::unexpected<Error> bad_value(std::string_view text, std::string_view predicate) {
+std::unexpected<Error> bad_value(std::string_view text, std::string_view predicate) {
   return make_error(ErrorCode::kInvalid, fmt::format("'{}' {}", escape::excerpt(text), predicate));
 }
 
-tl::unexpected<Error> refused(std::string_view text, const Expected& expected) {
+std::unexpected<Error> refused(std::string_view text, const Expected& expected) {
   return bad_value(text, fmt::format("is not {}, such as {}", expected.what, expected.examples));
 }
 
@@ -148,7 +148,7 @@ template <class T>
 Result<void> read_into(std::string_view text, std::span<const Unit> units, const Expected& expected, T& value) {
   const Result<Wide> read =
       read_scaled(text, units, expected, std::numeric_limits<T>::min(), std::numeric_limits<T>::max());
-  if (!read) return tl::unexpected(read.error());
+  if (!read) return std::unexpected(read.error());
   value = static_cast<T>(*read);
   return {};
 }
@@ -281,7 +281,7 @@ Result<void> parse_option(std::string_view text, CpuTime& value) {
 
 Result<void> parse_option(std::string_view text, ByteSize& value) {
   const Result<Wide> read = read_amount(text, kByteUnits, kByteSize);
-  if (!read) return tl::unexpected(read.error());
+  if (!read) return std::unexpected(read.error());
   value.bytes = static_cast<uint64_t>(*read);
   return {};
 }
@@ -292,21 +292,21 @@ Result<void> parse_option(std::string_view text, Bandwidth& value) {
     return {};
   }
   const Result<Wide> read = read_amount(text, kBandwidthUnits, kBandwidth);
-  if (!read) return tl::unexpected(read.error());
+  if (!read) return std::unexpected(read.error());
   value.bits_per_second = static_cast<uint64_t>(*read);
   return {};
 }
 
 Result<void> parse_option(std::string_view text, Rate& value) {
   const Result<Wide> read = read_amount(text, kRateUnits, kRate);
-  if (!read) return tl::unexpected(read.error());
+  if (!read) return std::unexpected(read.error());
   value.per_hour = static_cast<uint64_t>(*read);
   return {};
 }
 
 Result<void> parse_option(std::string_view text, Probability& value) {
   const Result<Wide> read = read_amount(text, kProbabilityUnits, kProbability);
-  if (!read) return tl::unexpected(read.error());
+  if (!read) return std::unexpected(read.error());
   if (*read > Probability::always().ppb) return bad_value(text, "is more than 100%");
   value.ppb = static_cast<uint32_t>(*read);
   return {};
@@ -314,7 +314,7 @@ Result<void> parse_option(std::string_view text, Probability& value) {
 
 Result<void> parse_option(std::string_view text, Distribution& value) {
   Result<Distribution> read = Distribution::parse(text);
-  if (!read) return tl::unexpected(read.error());
+  if (!read) return std::unexpected(read.error());
   value = std::move(*read);
   return {};
 }

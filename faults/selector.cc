@@ -117,7 +117,7 @@ Result<Term> parse_union(std::string_view text, uint64_t depth) {
     return make_error(ErrorCode::kInvalid,
                       fmt::format("the selector is nested deeper than the limit of {} levels", limits::kNesting));
   auto items = split_union(text);
-  if (!items) return tl::unexpected(items.error());
+  if (!items) return std::unexpected(items.error());
   if (items->size() == 1) return parse_item(items->front(), depth);
   Term all{Kind::kUnion, {}, 0, {}};
   for (std::string_view item : *items) {
@@ -260,11 +260,11 @@ std::vector<std::string> distinct(const Roster& roster, std::string NodePlace::*
   return names;
 }
 
-tl::unexpected<Error> matches_nothing(std::string_view text, std::string_view what,
-                                      std::span<const std::string> candidates) {
+std::unexpected<Error> matches_nothing(std::string_view text, std::string_view what,
+                                       std::span<const std::string> candidates) {
   std::string message = fmt::format("`{}` matches no {}", escape::excerpt(text), what);
   if (const std::optional<std::string> guess = nearest(text, candidates))
-    return tl::unexpected<Error>(
+    return std::unexpected<Error>(
         Error{ErrorCode::kInvalid, std::move(message), fmt::format("did you mean `{}`?", *guess)});
   if (candidates.empty())
     message += fmt::format("; the scenario has no {}s", what);
@@ -278,7 +278,7 @@ tl::unexpected<Error> matches_nothing(std::string_view text, std::string_view wh
 Result<void> validate_name(const std::string& text, const Roster& roster, std::span<const std::string> bound) {
   if (std::find(bound.begin(), bound.end(), text) != bound.end() || !named(roster, text).empty()) return {};
   if (!text.empty() && text.find_first_not_of("0123456789.,% ") == std::string::npos)
-    return tl::unexpected(
+    return std::unexpected(
         Error{ErrorCode::kInvalid, fmt::format("`{}` matches no node", escape::excerpt(text)),
               "write a share as in `10%` or `0.5%`, a time as in `200ms`, and a node as in `worker-1`"});
   std::vector<std::string> candidates = distinct(roster, &NodePlace::name);
@@ -321,7 +321,7 @@ Roster roster_of(std::span<const NodeSpec> nodes) {
 
 Result<Selector> Selector::parse(std::string_view text) {
   auto term = parse_union(trimmed(text), 0);
-  if (!term) return tl::unexpected(term.error());
+  if (!term) return std::unexpected(term.error());
   if (text.size() > limits::kSelectorBytes)
     return make_error(ErrorCode::kInvalid, fmt::format("the selector is longer than the limit of {} KiB",
                                                        limits::kSelectorBytes / limits::kKiB));
@@ -351,7 +351,7 @@ bool is_fixed_selector(std::string_view text, const Roster& roster) {
 
 Result<void> validate_selector(std::string_view text, const Roster& roster, std::span<const std::string> bound) {
   auto selector = Selector::parse(text);
-  if (!selector) return tl::unexpected(selector.error());
+  if (!selector) return std::unexpected(selector.error());
   return selector->validate(roster, bound);
 }
 
@@ -365,18 +365,18 @@ Result<LinkSelector> LinkSelector::parse(std::string_view text) {
   link.both_ways = !link.alone && arrow > 0 && text[arrow - 1] == '<';
   const std::string_view left = link.alone ? text : text.substr(0, arrow - (link.both_ways ? 1 : 0));
   auto from = Selector::parse(left);
-  if (!from) return tl::unexpected(from.error());
+  if (!from) return std::unexpected(from.error());
   link.from = std::move(*from);
   if (link.alone) return link;
   auto to = Selector::parse(text.substr(arrow + 2));
-  if (!to) return tl::unexpected(to.error());
+  if (!to) return std::unexpected(to.error());
   link.to = std::move(*to);
   return link;
 }
 
 Result<void> validate_link(std::string_view text, const Roster& roster, std::span<const std::string> bound) {
   auto link = LinkSelector::parse(text);
-  if (!link) return tl::unexpected(link.error());
+  if (!link) return std::unexpected(link.error());
   if (auto valid = link->from.validate(roster, bound); !valid || link->alone) return valid;
   return link->to.validate(roster, bound);
 }

@@ -48,7 +48,7 @@ Result<std::string> Database::serialized() {
   return content;
 }
 
-tl::unexpected<Error> Database::failure() const {
+std::unexpected<Error> Database::failure() const {
   const int code = connection_ ? sqlite3_errcode(connection_) : SQLITE_NOMEM;
   switch (code) {
     case SQLITE_BUSY:
@@ -70,7 +70,7 @@ tl::unexpected<Error> Database::failure() const {
   }
 }
 
-tl::unexpected<Error> Database::refusal(const std::string& why) const {
+std::unexpected<Error> Database::refusal(const std::string& why) const {
   return make_error(ErrorCode::kInvalid, fmt::format("{}: {}", path_, why));
 }
 

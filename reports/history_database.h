@@ -30,8 +30,8 @@ class Database {
   Result<std::string> serialized();
 
   /// The error of the last call that failed.
-  tl::unexpected<Error> failure() const;
-  tl::unexpected<Error> refusal(const std::string& why) const;
+  std::unexpected<Error> failure() const;
+  std::unexpected<Error> refusal(const std::string& why) const;
 
   const std::string& path() const { return path_; }
   sqlite3* connection() const { return connection_; }

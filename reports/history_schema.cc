@@ -102,7 +102,7 @@ Result<std::string> write_backup(sql::Database& database, int64_t version) {
   for (int number = 2; std::filesystem::exists(path, ignored); ++number)
     path = fmt::format("{}.schema-{}.{}.bak", database.path(), version, number);
   const Result<std::string> content = database.serialized();
-  if (!content) return tl::unexpected(content.error());
+  if (!content) return std::unexpected(content.error());
   if (const Result<void> written = io::write_file(path, *content, io::IfExists::kFail); !written)
     return make_error(written.error().code, fmt::format("{}: not migrated, because its backup failed: {}",
                                                         database.path(), written.error().message));
@@ -113,24 +113,24 @@ Result<std::string> write_backup(sql::Database& database, int64_t version) {
 
 Result<void> prepare_for_reading(sql::Database& database) {
   Result<int64_t> version = schema_version(database);
-  if (!version) return tl::unexpected(version.error());
+  if (!version) return std::unexpected(version.error());
   if (*version == kNewestSchema) return {};
   if (Result<void> copied = database.continue_in_memory(); !copied) return copied;
   // Another process may have migrated the file before it was copied.
   version = schema_version(database);
-  return version ? migrate(database, *version) : tl::unexpected(version.error());
+  return version ? migrate(database, *version) : std::unexpected(version.error());
 }
 
 Result<std::string> prepare_for_writing(sql::Database& database) {
   sql::Transaction transaction(database);
   if (!transaction.is_open()) return database.failure();
   const Result<int64_t> version = schema_version(database);
-  if (!version) return tl::unexpected(version.error());
+  if (!version) return std::unexpected(version.error());
   if (*version == kNewestSchema) return std::string();
   Result<std::string> backup = *version == 0 ? std::string() : write_backup(database, *version);
   if (!backup) return backup;
-  if (const Result<void> done = migrate(database, *version); !done) return tl::unexpected(done.error());
-  if (const Result<void> done = transaction.commit(); !done) return tl::unexpected(done.error());
+  if (const Result<void> done = migrate(database, *version); !done) return std::unexpected(done.error());
+  if (const Result<void> done = transaction.commit(); !done) return std::unexpected(done.error());
   return backup;
 }
 

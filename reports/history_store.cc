@@ -62,13 +62,13 @@ Result<HistoryStore> HistoryStore::open(const std::string& path, bool for_writin
   HistoryStore store(std::make_unique<sql::Database>(path));
   sql::Database& database = *store.database_;
   if (const Result<void> opened = for_writing ? database.open_for_writing() : database.open_read_only(); !opened)
-    return tl::unexpected(opened.error());
+    return std::unexpected(opened.error());
   if (for_writing) {
     Result<std::string> backup = prepare_for_writing(database);
-    if (!backup) return tl::unexpected(backup.error());
+    if (!backup) return std::unexpected(backup.error());
     store.backup_ = std::move(*backup);
   } else if (const Result<void> prepared = prepare_for_reading(database); !prepared) {
-    return tl::unexpected(prepared.error());
+    return std::unexpected(prepared.error());
   }
   return store;
 }
@@ -141,7 +141,7 @@ Result<HistoryStore::Added> HistoryStore::add(const harness::SuiteResult& suite,
     if (!insert_recovery.good()) return database_->failure();
     ++(fresh ? added.runs : added.already);
   }
-  if (const Result<void> done = transaction.commit(); !done) return tl::unexpected(done.error());
+  if (const Result<void> done = transaction.commit(); !done) return std::unexpected(done.error());
   return added;
 }
 
@@ -184,11 +184,11 @@ Result<std::vector<HistoricBuild>> HistoryStore::builds_of(const std::string& sc
 Result<std::vector<Trend>> trends(HistoryStore& store, const std::vector<std::string>& scenarios,
                                   const NoiseFloor& floor) {
   const Result<std::vector<std::string>> names = store.scenarios();
-  if (!names) return tl::unexpected(names.error());
+  if (!names) return std::unexpected(names.error());
   std::vector<Trend> all;
   for (const std::string& scenario : scenarios.empty() ? *names : scenarios) {
     const Result<std::vector<HistoricBuild>> builds = store.builds_of(scenario);
-    if (!builds) return tl::unexpected(builds.error());
+    if (!builds) return std::unexpected(builds.error());
     if (builds->empty())
       return make_error(ErrorCode::kNotFound, fmt::format("the history has no scenario '{}'", scenario));
     all.push_back(trend_of(scenario, *builds, floor));
@@ -198,7 +198,7 @@ Result<std::vector<Trend>> trends(HistoryStore& store, const std::vector<std::st
 
 Result<std::vector<Trend>> trends_for(HistoryStore& store, const harness::SuiteResult& suite, const NoiseFloor& floor) {
   const Result<std::vector<std::string>> known = store.scenarios();
-  if (!known) return tl::unexpected(known.error());
+  if (!known) return std::unexpected(known.error());
   std::vector<std::string> wanted;
   for (const harness::ScenarioResult& scenario : suite.scenarios)
     if (const std::string name = distinct_name(suite, scenario.name, scenario.path);

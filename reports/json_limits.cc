@@ -66,7 +66,7 @@ Result<void> JsonLimits::scan_outside_string(char byte) {
   return {};
 }
 
-tl::unexpected<Error> JsonLimits::refusal(std::string_view reason) const {
+std::unexpected<Error> JsonLimits::refusal(std::string_view reason) const {
   return make_error(ErrorCode::kInvalid, fmt::format("line {}: {}", line_, reason));
 }
 

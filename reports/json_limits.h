@@ -20,7 +20,7 @@ class JsonLimits {
 
  private:
   Result<void> scan_outside_string(char byte);
-  tl::unexpected<Error> refusal(std::string_view reason) const;
+  std::unexpected<Error> refusal(std::string_view reason) const;
 
   uint64_t bytes_ = 0;
   uint64_t line_ = 1;

@@ -19,7 +19,7 @@ JsonValue with_schema(const JsonSchema& schema, JsonValue document) {
 
 template <class Found>
 Result<Found> read_with_schema(const JsonSchema& schema, const JsonValue& document) {
-  if (const Result<void> known = schema.check(document); !known) return tl::unexpected(known.error());
+  if (const Result<void> known = schema.check(document); !known) return std::unexpected(known.error());
   Found found;
   JsonReading reading;
   reading.read(document, found);

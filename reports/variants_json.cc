@@ -174,7 +174,7 @@ JsonValue json_document(const VariantTable& table) {
 }
 
 Result<VariantTable> read_variants(const JsonValue& document) {
-  if (const Result<void> known = kVariantsSchema.check(document); !known) return tl::unexpected(known.error());
+  if (const Result<void> known = kVariantsSchema.check(document); !known) return std::unexpected(known.error());
   const JsonValue* const found = document.find("variants");
   const auto* const variants = found != nullptr ? std::get_if<JsonValue::List>(&found->value) : nullptr;
   if (variants == nullptr || variants->empty() || variants->size() > kMostVariants)

@@ -10,7 +10,7 @@ namespace {
 constexpr Duration kStall = {Time::never().ns / 4};
 
 Result<Bytes> nothing(Result<void> result) {
-  if (!result) return tl::unexpected<Error>(std::move(result.error()));
+  if (!result) return std::unexpected<Error>(std::move(result.error()));
   return Bytes();
 }
 

@@ -203,10 +203,10 @@ Result<Limit> Limit::parse(const std::string& text) {
                       fmt::format("'{}' has two comparisons; give each in its own --subject-to", text));
   Result<Expression> left = Expression::parse(text.substr(0, place));
   Result<Expression> right = Expression::parse(text.substr(end));
-  if (!left) return tl::unexpected(left.error());
-  if (!right) return tl::unexpected(right.error());
+  if (!left) return std::unexpected(left.error());
+  if (!right) return std::unexpected(right.error());
   if (const Result<void> matched = left->constant() ? match_units(*right, *left) : match_units(*left, *right); !matched)
-    return tl::unexpected(matched.error());
+    return std::unexpected(matched.error());
   Limit limit;
   limit.text_ = text;
   limit.smaller_ = text[place] == '<' ? std::move(*left) : *right;

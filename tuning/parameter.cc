@@ -121,7 +121,7 @@ std::vector<double> spread(double low, double high, bool logarithmic) {
   return values;
 }
 
-tl::unexpected<Error> refused(std::string message) { return make_error(ErrorCode::kInvalid, std::move(message)); }
+std::unexpected<Error> refused(std::string message) { return make_error(ErrorCode::kInvalid, std::move(message)); }
 
 Result<ParameterRange> range(ParameterRange range, const std::string& first, const std::string& last) {
   const bool decimals = are_decimals({first, last});

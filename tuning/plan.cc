@@ -272,7 +272,7 @@ Result<ParameterRange> read_parameter(const std::string& text, std::string_view 
   if (real == nullptr || real->ours.find('*') != std::string_view::npos) return range;
   for (std::string& value : range->values) {
     const Result<std::string> converted = keys::to_ours(*real, value);
-    if (!converted) return tl::unexpected(converted.error());
+    if (!converted) return std::unexpected(converted.error());
     value = *converted;
   }
   Result<ParameterRange> ours = parse_parameter(fmt::format("{}={}", real->ours, fmt::join(range->values, ",")));

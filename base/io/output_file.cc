@@ -34,13 +34,13 @@ void replace_temporary_entry(const char* before, const char* after) {
     if (const char* expected = before; entry.compare_exchange_strong(expected, after)) return;
 }
 
-tl::unexpected<Error> write_failure(const std::string& path, ErrorCode code, std::string_view reason) {
-  tl::unexpected<Error> error = make_error(code, fmt::format("cannot write {}: {}", path, reason));
-  if (!first_error) first_error = error.value();
+std::unexpected<Error> write_failure(const std::string& path, ErrorCode code, std::string_view reason) {
+  std::unexpected<Error> error = make_error(code, fmt::format("cannot write {}: {}", path, reason));
+  if (!first_error) first_error = error.error();
   return error;
 }
 
-tl::unexpected<Error> write_failure(const std::string& path, int number) {
+std::unexpected<Error> write_failure(const std::string& path, int number) {
   if (number == EEXIST) return write_failure(path, ErrorCode::kInvalid, "it already exists");
   const ErrorCode code = number == ENOSPC || number == EDQUOT || number == EFBIG ? ErrorCode::kFull
                          : number == ENOENT                                      ? ErrorCode::kNotFound
@@ -177,7 +177,7 @@ std::string OutputFile::descriptor_path() const { return fmt::format("/dev/fd/{}
 
 Result<void> write_file(const std::string& path, std::string_view text, IfExists if_exists) {
   const Result<std::unique_ptr<OutputFile>> file = OutputFile::open(path, if_exists);
-  if (!file) return tl::unexpected(file.error());
+  if (!file) return std::unexpected(file.error());
   (*file)->write(text);
   return (*file)->commit();
 }

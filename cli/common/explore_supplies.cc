@@ -133,7 +133,7 @@ Result<Supplies> make_supplies(const Request& request, const Plan& plan) {
     if (whole_system) parts.catalogue = catalogue_of(kind);
     if (!request.explore.corpus.empty()) {
       Result<search::Corpus> corpus = search::Corpus::open(corpus_folder_of(request, base), kind);
-      if (!corpus) return tl::unexpected(corpus.error());
+      if (!corpus) return std::unexpected(corpus.error());
       if (const std::vector<std::string>& skipped = corpus->skipped(); !skipped.empty())
         print_error("--corpus: skipped {} that this build cannot use, such as {}",
                     reports::counted(skipped.size(), "file"), escape::terminal(skipped.front()));

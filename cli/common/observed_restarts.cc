@@ -60,7 +60,7 @@ bool fit_observed_restart(const Request& request, harness::Scenario& scenario, c
   if (!harness::needs_restart_fit(scenario)) return true;
   const std::optional<harness::RestartFit> earlier = fit_in_baseline(baseline, scenario);
   const Result<harness::RestartFit> fit = earlier ? *earlier : new_restart_fit(request, scenario);
-  Result<harness::Scenario> fitted = fit ? harness::with_restart_fit(scenario, *fit) : tl::unexpected(fit.error());
+  Result<harness::Scenario> fitted = fit ? harness::with_restart_fit(scenario, *fit) : std::unexpected(fit.error());
   if (fitted)
     scenario = std::move(*fitted);
   else

@@ -50,7 +50,7 @@ std::string report_for_people(const Request& request, const reports::Contents& c
 
 Result<std::vector<reports::Trend>> trends_in(const Request& request, const harness::SuiteResult& suite) {
   Result<reports::HistoryStore> history = reports::HistoryStore::open(request.history.file, false);
-  if (!history) return tl::unexpected(history.error());
+  if (!history) return std::unexpected(history.error());
   return reports::trends_for(*history, suite, request.report.noise_floor);
 }
 

@@ -29,7 +29,7 @@ using OwnedResultsFile = std::unique_ptr<std::FILE, CloseResultsFile>;
 /// Until a file is known to be within the limits, no more of it than this is held in memory.
 constexpr size_t kUncheckedBytes = 32 * limits::kMiB;
 
-tl::unexpected<Error> read_failure(std::string_view step = "") {
+std::unexpected<Error> read_failure(std::string_view step = "") {
   return make_error(ErrorCode::kInputOutput, fmt::format("{}{}", step, std::strerror(errno)));
 }
 
@@ -39,7 +39,7 @@ Result<std::string> text_within_limits(std::FILE* file) {
   struct stat status {};
   const bool regular = ::fstat(::fileno(file), &status) == 0 && S_ISREG(status.st_mode);
   if (const Result<void> size = reports::check_results_size(regular ? status.st_size : 0); !size)
-    return tl::unexpected(size.error());
+    return std::unexpected(size.error());
   reports::JsonLimits checker;
   OwnedResultsFile spool;
   std::string text;
@@ -47,7 +47,7 @@ Result<std::string> text_within_limits(std::FILE* file) {
   std::array<char, 65536> chunk;
   while (const size_t count = std::fread(chunk.data(), 1, chunk.size(), file)) {
     if (const Result<void> scanned = checker.scan({chunk.data(), count}); !scanned)
-      return tl::unexpected(scanned.error());
+      return std::unexpected(scanned.error());
     total += count;
     text.append(chunk.data(), count);
     if (total <= kUncheckedBytes) continue;
@@ -70,7 +70,7 @@ Result<reports::JsonValue> parsed_file(const std::string& path) {
   const OwnedResultsFile file(path == "-" ? nullptr : std::fopen(path.c_str(), "rb"));
   if (!file && path != "-") return make_error(ErrorCode::kNotFound, std::strerror(errno));
   const Result<std::string> text = text_within_limits(file ? file.get() : stdin);
-  if (!text) return tl::unexpected(text.error());
+  if (!text) return std::unexpected(text.error());
   if (text->empty()) return make_error(ErrorCode::kInvalid, "the file is empty");
   Result<reports::JsonValue> document = reports::parse_json(*text);
   if (document) reports::migrate_results(*document);
@@ -85,7 +85,7 @@ Result<T> with_path(const std::string& path, Result<T> result) {
 
 /// Releases up to 0.2 stored the values of environment variables.
 Result<harness::SuiteResult> results_of(const std::string& path, const reports::JsonValue& document) {
-  return with_path(path, reports::read_results(document)).map([](harness::SuiteResult suite) {
+  return with_path(path, reports::read_results(document)).transform([](harness::SuiteResult suite) {
     suite.settings = harness::without_env_values(suite.settings);
     for (harness::ScenarioResult& each : suite.scenarios) each.text = harness::without_env_values(each.text);
     return suite;
@@ -106,15 +106,15 @@ Result<reports::JsonValue> read_json_file(const std::string& path) { return with
 
 Result<harness::SuiteResult> read_results_file(const std::string& path) {
   const Result<reports::JsonValue> document = read_json_file(path);
-  if (!document) return tl::unexpected(document.error());
+  if (!document) return std::unexpected(document.error());
   return results_of(path, *document);
 }
 
 Result<StoredResults> results_in(const std::string& path, const reports::JsonValue& document) {
   Result<harness::SuiteResult> suite = results_of(path, document);
-  if (!suite) return tl::unexpected(suite.error());
+  if (!suite) return std::unexpected(suite.error());
   Result<std::optional<verify::Verification>> verification = with_path(path, reports::read_verification(document));
-  if (!verification) return tl::unexpected(verification.error());
+  if (!verification) return std::unexpected(verification.error());
   if (std::optional<verify::Verification>& found = *verification) return judged(std::move(*found), *suite);
   return StoredResults{std::move(*suite), std::nullopt};
 }
@@ -131,12 +131,12 @@ Result<StoredResults> read_stored_results(const std::vector<std::string>& paths)
     shards.push_back({path, std::move(results->suite)});
   }
   if (verifications.empty())
-    return harness::merge(std::move(shards)).map([](harness::SuiteResult suite) {
+    return harness::merge(std::move(shards)).transform([](harness::SuiteResult suite) {
       return StoredResults{std::move(suite), std::nullopt};
     });
   if (verifications.size() < shards.size())
     return make_error(ErrorCode::kInvalid, "the results of verify cannot be merged with those of simulations");
-  return verify::merge(verifications).map([&](verify::Verification whole) {
+  return verify::merge(verifications).transform([&](verify::Verification whole) {
     return judged(std::move(whole), shards.front().results);
   });
 }

@@ -51,7 +51,7 @@ harness::RunOne RunFiles::run_one(const harness::RunOptions& options) const {
 }
 
 Result<void> RunFiles::commit_file(const File& file, bool interrupted) const {
-  if (!file.output) return tl::unexpected(file.output.error());
+  if (!file.output) return std::unexpected(file.output.error());
   const auto failure = [&](std::string_view reason) {
     return make_error(ErrorCode::kInputOutput, fmt::format("cannot write {}: {}", file.path, reason));
   };

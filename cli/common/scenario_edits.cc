@@ -155,7 +155,7 @@ void doubt_runs_with_less_work(const Scenario& old_job, const ComparedJob& now,
   if (same_work.empty()) return;
   same_work.insert(same_work.end(), settings.begin(), settings.end());
   const double load = scenario_in_result(now.result, now.result.path, same_work)
-                          .map([&](const Scenario& job) { return adviser->cpu_load(job).value_or(0); })
+                          .transform([&](const Scenario& job) { return adviser->cpu_load(job).value_or(0); })
                           .value_or(0);
   constexpr double kNoticeableLoad = 0.02;
   if (const double simulated = adviser->cpu_load(now.job).value_or(0); load > simulated + kNoticeableLoad)

@@ -197,7 +197,7 @@ class JobVerification {
     if (const std::vector<engine::JobProblem> problems = engine::bind_schemas(bound_); !problems.empty())
       return invalid(fmt::format("{}: {}", problems.front().vertex, problems.front().message));
     const auto evaluate_into = [&](Sinks& sinks, bool only_committed) {
-      return oracle::expected_output(bound_, input_.rows(only_committed)).map([&](Sinks found) {
+      return oracle::expected_output(bound_, input_.rows(only_committed)).transform([&](Sinks found) {
         sinks = std::move(found);
       });
     };
@@ -213,7 +213,7 @@ class JobVerification {
     for (const engine::Column& column : sink.schema.columns) likely.push_back(column.name);
     for (const auto& [column, field] : options_.columns) likely.push_back(field);
     const Result<std::vector<std::string>> fields = output.columns(likely);
-    if (!fields) return tl::unexpected(fields.error());
+    if (!fields) return std::unexpected(fields.error());
     const SinkMapping mapping = map_sink(name, sink, job_, options_, *fields);
     const auto rows_of = [&](const oracle::ExpectedRows& rows) {
       return std::make_unique<Source>("the job's result",
@@ -341,7 +341,7 @@ Job job_of(harness::Scenario scenario) {
 Result<Verification> verify_by_job(const Job& job, const Options& options, records::Control& control) {
   const Result<std::vector<Dataset>> inputs = named_after(job.spec, VertexKind::kSource, options.inputs);
   const Result<std::vector<Dataset>> outputs = named_after(job.spec, VertexKind::kSink, options.outputs);
-  if (!inputs || !outputs) return tl::unexpected(inputs ? outputs.error() : inputs.error());
+  if (!inputs || !outputs) return std::unexpected(inputs ? outputs.error() : inputs.error());
   std::deque<Options> readings;
   std::deque<Source> sources;
   std::vector<Source*> input_sources;
@@ -352,13 +352,13 @@ Result<Verification> verify_by_job(const Job& job, const Options& options, recor
   }
   for (const Dataset& dataset : *outputs) output_sources.push_back(&sources.emplace_back(dataset, options, control));
   const Result<records::GroupOffsets> committed = take_snapshot(input_sources, output_sources, options, control);
-  if (!committed) return tl::unexpected(committed.error());
+  if (!committed) return std::unexpected(committed.error());
 
   Verification verification{.method = Method::kJob};
   JobInput input(job, *committed, options);
   for (Source* source : input_sources) {
     const auto vertex = std::ranges::find(job.spec.vertices, source->name(), &engine::VertexSpec::name);
-    if (const Result<void> read = input.read(*vertex, *source); !read) return tl::unexpected(read.error());
+    if (const Result<void> read = input.read(*vertex, *source); !read) return std::unexpected(read.error());
     verification.inputs.push_back(source->summary());
     if (verification.inputs.back().records == 0) return verification;
   }
@@ -366,7 +366,7 @@ Result<Verification> verify_by_job(const Job& job, const Options& options, recor
   Result<void> done = job_verification.evaluate();
   for (Source* output : output_sources)
     if (done) done = job_verification.compare(output->name(), *output, verification);
-  if (!done) return tl::unexpected(done.error());
+  if (!done) return std::unexpected(done.error());
   return verification;
 }
 

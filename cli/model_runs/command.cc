@@ -28,13 +28,13 @@ Result<std::string> calibrate(const harness::Scenario& scenario, const tester::R
   fmt::print(stderr, "real run: a burst of input, to measure the capacity\n");
   const auto settings = tester::calibrate(scenario, measured, options);
   const auto copy = settings.and_then([&](const auto& values) { return tester::calibrated(scenario, values); });
-  if (!copy) return tl::unexpected(copy.error());
+  if (!copy) return std::unexpected(copy.error());
   const std::string note = fmt::format("{}: {}", kCalibrationComment, fmt::join(*settings, ", "));
   const Result<void> written = io::write_file(
       path,
       io::with_checksum(fmt::format("# {}\n{}", escape::terminal(note),
                                     harness::write_scenario(*copy, std::filesystem::absolute(path).parent_path()))));
-  if (!written) return tl::unexpected(written.error());
+  if (!written) return std::unexpected(written.error());
   std::string remark = escape::terminal(fmt::format("Wrote {} with {}.", path, fmt::join(*settings, " and "))) + "\n";
   if (double load = 0; ::getloadavg(&load, 1) == 1 && load > processors())
     remark += fmt::format("The load average was {:.1f} on {} cores, so these values include waiting for a core.\n",

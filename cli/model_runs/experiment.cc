@@ -124,7 +124,7 @@ class JobExperiment final : public Experiment {
   Result<OutputJudgement> judge_output(const Record& record, bool caught_up, harness::RunResult& run) const override {
     const Result<verify::Verification> verified = verify_output(scenario(), record);
     if (!verified && caught_up)
-      return tl::unexpected(
+      return std::unexpected(
           Error{ErrorCode::kInvalid, "cannot judge the output: " + verified.error().message, verified.error().hint});
     const verify::Verification verification = verified.value_or(verify::Verification{});
     count_records(record, verification, caught_up, run);

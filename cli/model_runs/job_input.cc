@@ -113,10 +113,10 @@ Result<engine::Record> JobInput::head_of(const SourceRecord& record, Source& sou
   head.key = number ? *number : records::hash_text(key);
   if (!number && keys_.try_emplace(head.key, key).second) bytes_ += 100 + key.size();
   const Result<Time> time = source.time_in(kTimeField);
-  if (!time) return tl::unexpected(time.error());
+  if (!time) return std::unexpected(time.error());
   if (*time == Time::never()) {
     if (source.summary().records == 1) return source.missing_field(kTimeField);
-    return source.error_in(kTimeField, invalid("the record has no event time").value());
+    return source.error_in(kTimeField, invalid("the record has no event time").error());
   }
   head.time_ns = time->ns;
   Result<Decimal> value = Decimal(1);
@@ -136,12 +136,12 @@ Result<void> JobInput::read(const engine::VertexSpec& vertex, Source& source) {
   pipeline::WorkloadSpec workload = job_.workloads.at(vertex.name);
   if (workload.file.empty()) {
     const Result<std::vector<std::string>> names = source.columns({});
-    if (!names) return tl::unexpected(names.error());
+    if (!names) return std::unexpected(names.error());
     if (std::ranges::count(*names, "value") > 0) workload.value = "value";
   }
   lacks_values_ |= workload.value.empty() && vertex.schema.width() == 0;
   Result<SourceColumns> columns = source_columns(vertex, workload, options_);
-  if (!columns) return tl::unexpected(columns.error());
+  if (!columns) return std::unexpected(columns.error());
   source.select(
       {.fields = columns->fields, .hint = "the job's workload names the fields: key, time, value and columns"});
   most_decimals_ = workload.decimals ? static_cast<int>(*workload.decimals) : kFloatDecimals;
@@ -154,7 +154,7 @@ Result<void> JobInput::read(const engine::VertexSpec& vertex, Source& source) {
   std::vector<pipeline::FieldParser> parsers;
   for (SourceRecord record;;) {
     const Result<bool> more = source.next(record);
-    if (!more) return tl::unexpected(more.error());
+    if (!more) return std::unexpected(more.error());
     if (!*more) break;
     if (!values) {
       values.emplace(source.column_options());
@@ -162,7 +162,7 @@ Result<void> JobInput::read(const engine::VertexSpec& vertex, Source& source) {
         parsers.emplace_back(vertex.schema.columns[column], source.column_options());
     }
     const Result<engine::Record> head = head_of(record, source, workload.value.empty() ? nullptr : &*values);
-    if (!head) return tl::unexpected(head.error());
+    if (!head) return std::unexpected(head.error());
     while (parts_.size() <= first_part + record.partition)
       parts_.push_back({vertex.name, engine::Rows(vertex.schema.width())});
     Part& part = parts_[first_part + record.partition];

@@ -82,7 +82,7 @@ Result<verify::Address> address_of(const Stream* stream, const pipeline::RealVer
     std::error_code ignored;
     std::filesystem::create_directories((folder / "shared" / name).parent_path(), ignored);
     if (Result<void> written = io::write_file(folder / "shared" / name, file.value.value_or("")); !written)
-      return tl::unexpected(written.error());
+      return std::unexpected(written.error());
   }
   return verify::Address{(folder / "shared" / spec.output).string(), spec.query};
 }
@@ -97,7 +97,7 @@ Result<verify::Options> verification_options(const harness::Scenario& scenario, 
     const bool input = vertex.kind == VertexKind::kSource;
     const Result<verify::Address> address =
         address_of(record.stream(input || spec.output.empty() ? vertex.name : kExternalOutput, input), spec, folder);
-    if (!address) return tl::unexpected(address.error());
+    if (!address) return std::unexpected(address.error());
     (input ? options.inputs : options.outputs).push_back({vertex.name, {*address}});
   }
   // By default, a sink of updates is held to the last row of each key, and any other to exactly-once.
@@ -172,13 +172,13 @@ std::string output_id_field(const harness::Scenario& scenario) {
 
 Result<void> find_verifier(const harness::Scenario& scenario) {
   if (method_of(scenario) != verify::Method::kQuery || verify::find_duckdb({})) return {};
-  return tl::unexpected(Error{ErrorCode::kInvalid, "real.verify.sql needs the program duckdb on the PATH",
-                              "install it with `pip install duckdb-cli`"});
+  return std::unexpected(Error{ErrorCode::kInvalid, "real.verify.sql needs the program duckdb on the PATH",
+                               "install it with `pip install duckdb-cli`"});
 }
 
 Result<verify::Verification> verify_output(const harness::Scenario& scenario, const Record& record) {
   const Result<std::string> folder = create_temporary_folder();
-  if (!folder) return tl::unexpected(folder.error());
+  if (!folder) return std::unexpected(folder.error());
   Result<verify::Verification> verified =
       verification_options(scenario, record, *folder).and_then([&](const verify::Options& options) {
         return verify_with(options, scenario, record.header.query);

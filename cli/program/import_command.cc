@@ -239,7 +239,7 @@ int measure_costs(const Request& request, const ImportRequest& own, const import
       *own.importer, {request.paths, request.settings, {own.job, own.profile}, own.output, own.link, &tested});
   if (!possible) return complain(possible.error());
   if (!spares_inputs() || !may_replace_import(own.output)) return kUsageError;
-  const tl::expected<tester::Record, int> timed = run_for_costs(measurements.scenario(), records);
+  const std::expected<tester::Record, int> timed = run_for_costs(measurements.scenario(), records);
   if (!timed) return timed.error();
   const Result<void> added = add_costs(*timed, measurements);
   return added ? kHeld : real_failure(added.error());
@@ -248,7 +248,7 @@ int measure_costs(const Request& request, const ImportRequest& own, const import
 /// Adds the files with which the test ran, unless `request` has others of their kind. Returns whether it has.
 Result<bool> add_files_of_test(const Measurements& measurements, Request& request, ImportRequest& own) {
   const Result<imports::RealInputs> given = imports::read_inputs(*own.importer, request.paths, {own.job});
-  if (!given) return tl::unexpected(given.error());
+  if (!given) return std::unexpected(given.error());
   const bool configured = !given->settings.all().empty() || !given->pods.kind.empty();
   const auto is_named = [&](const std::string& file) {
     std::error_code ignored;

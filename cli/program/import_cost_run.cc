@@ -47,10 +47,10 @@ void prepare_cost_scenario(harness::Scenario& scenario, uint64_t records) {
 
 }  // namespace
 
-tl::expected<tester::Record, int> run_for_costs(const std::string& path, uint64_t records) {
-  const auto failure = [](const Error& error) { return tl::unexpected(real_failure(error)); };
+std::expected<tester::Record, int> run_for_costs(const std::string& path, uint64_t records) {
+  const auto failure = [](const Error& error) { return std::unexpected(real_failure(error)); };
   LoadedScenarios loaded = load_scenarios({path}, {}, /*with_applications=*/true);
-  if (complain({.problems = loaded.problems})) return tl::unexpected(kUsageError);
+  if (complain({.problems = loaded.problems})) return std::unexpected(kUsageError);
   const tester::ApplicationSpec* const given =
       loaded.scenarios.size() == 1 ? tester::application_of(loaded.scenarios.front()) : nullptr;
   if (given == nullptr || !given->flink.given())
@@ -58,11 +58,11 @@ tl::expected<tester::Record, int> run_for_costs(const std::string& path, uint64_
   harness::Scenario scenario = std::move(loaded.scenarios.front());
   prepare_cost_scenario(scenario, records);
   if (complain({.problems = experiment_of(scenario, {})->problems(/*isolated=*/true)}))
-    return tl::unexpected(kUsageError);
+    return std::unexpected(kUsageError);
 
   const Request request{.failures = "", .real = {.wanted = true, .wall_time = true, .testing = true}};
   const auto opened = RealRuns::open(request, {}, /*with_kafka=*/true);
-  if (!opened) return tl::unexpected(opened.error());
+  if (!opened) return std::unexpected(opened.error());
   RealRuns& runs = **opened;
   tester::RealOptions options = runs.options();
   options.progress = print_progress;
@@ -84,7 +84,7 @@ tl::expected<tester::Record, int> run_for_costs(const std::string& path, uint64_
   harness::SuiteResult suite = run();
   if (!suite.runs.empty() && !runtime.adopt_settings(tester::breakdown_of(suite.runs.front()).settings, spec).empty())
     suite = run();
-  if (suite.interrupted || suite.runs.empty()) return tl::unexpected(kInterrupted);
+  if (suite.interrupted || suite.runs.empty()) return std::unexpected(kInterrupted);
   Result<tester::Record> record = runs.record_of(suite.runs.front());
   if (!record) return failure({ErrorCode::kInvalid, "--measure-cost: the run failed", suite.runs.front().trouble});
   if (record->ending.caught_up == Time::never())

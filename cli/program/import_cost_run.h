@@ -11,6 +11,6 @@ namespace wavetank::cli {
 
 /// Runs the Flink job of the test `scenario` once without faults, with about so many `records`. The first half warms
 /// the JVMs up, and the second is sent at once. Prints what goes wrong, and fails with the exit code.
-tl::expected<tester::Record, int> run_for_costs(const std::string& scenario, uint64_t records);
+std::expected<tester::Record, int> run_for_costs(const std::string& scenario, uint64_t records);
 
 }  // namespace wavetank::cli

@@ -76,13 +76,13 @@ Result<verify::Verification> supervised(const std::function<Result<verify::Verif
   for (VerifyProgress progress(live); running.wait_for(50ms) != std::future_status::ready && stop == 0;)
     progress.update(control, elapsed());
   if (stop != 0) {
-    control.fail(records::cancelled().value());
+    control.fail(records::cancelled().error());
     print_error("{}", interruption_text(control, elapsed()));
     // Only the reference and a request to a broker do not stop at once, and neither has a file with a name.
     if (running.wait_for(2s) != std::future_status::ready) ::_exit(kInterrupted);
   }
   Result<verify::Verification> verification = running.get();
-  if (const Result<void> status = control.status(); !status) return tl::unexpected(status.error());
+  if (const Result<void> status = control.status(); !status) return std::unexpected(status.error());
   if (verification && !dates_are_fixed()) verification->wall_time = elapsed();
   return verification;
 }
@@ -91,7 +91,7 @@ Result<void> add_faults(const VerifyRequest& own, verify::Verification& verifica
   const auto span = verify::time_span(verification);
   for (const std::string& text : own.faults) {
     const Result<Time> time = parse_verify_time("--fault-at", text, span);
-    if (!time) return tl::unexpected(time.error());
+    if (!time) return std::unexpected(time.error());
     // A shard may have few records, and a fault may end the output.
     if (span && (*time < span->first - 1_min || *time > span->second + 1_min) && own.options.shards == 1)
       return records::invalid(fmt::format("--fault-at {} is {}, but the data covers {}", text, to_iso8601(time->ns),

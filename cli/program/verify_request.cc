@@ -141,7 +141,7 @@ Result<void> parse_quantities(VerifyRequest& own) {
        {std::tuple("--from", own.from, &options.from), std::tuple("--until", own.until, &options.until)}) {
     if (text.empty()) continue;
     const Result<Time> time = parse_verify_time(option, text);
-    if (!time) return tl::unexpected(time.error());
+    if (!time) return std::unexpected(time.error());
     *bound = *time;
   }
   if (options.from && options.until && *options.from > *options.until) return invalid("--from is later than --until");
@@ -185,7 +185,7 @@ Result<verify::Limits> verify_limits(const VerifyRequest& own, verify::Limits li
           fmt::format("--expect {}: write NAME=DURATION, such as recovery_time=30s", text),
           "the names are recovery_time, output_gap, latency.p50, latency.p99 and latency.max; late takes only 0");
     if (const auto parsed = parse_verify_option("--expect", text.substr(equals + 1), limit->second->emplace()); !parsed)
-      return tl::unexpected(parsed.error());
+      return std::unexpected(parsed.error());
     if (**limit->second < 0_s) return invalid(fmt::format("--expect {}: a limit cannot be negative", text));
   }
   return limits;

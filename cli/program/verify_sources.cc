@@ -25,16 +25,17 @@ bool starts_with_name(const std::string& text) {
   std::error_code ignored;
   if (equals == std::string::npos || equals > text.find_first_of("/:") || std::filesystem::exists(text, ignored))
     return false;
-  return !verify::is_pattern(text) || !verify::list_parts({"", {{text}}});
+  if (!verify::is_pattern(text)) return true;
+  return !verify::list_parts({"", {{text}}});
 }
 
 Result<verify::Address> parse_location(std::string location) {
   if (location.starts_with("jdbc:")) location.erase(0, std::string_view("jdbc:").size());
   if (records::is_kafka_address(location)) {
-    if (const auto address = records::parse_kafka_address(location); !address) return tl::unexpected(address.error());
+    if (const auto address = records::parse_kafka_address(location); !address) return std::unexpected(address.error());
   } else if (records::is_postgres_address(location)) {
     if (const Result<void> checked = secrets::check_user_info(location); !checked)
-      return tl::unexpected(checked.error());
+      return std::unexpected(checked.error());
   } else if (location.find("password=") != std::string::npos && location.find("://") == std::string::npos) {
     return invalid("a database needs a URL", "write postgresql://USER@HOST:PORT/DATABASE");
   } else if (location.find("://") != std::string::npos && !location.starts_with("sqlite:")) {
@@ -50,7 +51,7 @@ Result<void> parse_datasets(const std::vector<std::string>& texts, std::vector<v
     const size_t equals = starts_with_name(text) ? text.find('=') : std::string::npos;
     const std::string name = equals == std::string::npos ? "" : text.substr(0, equals);
     Result<verify::Address> address = parse_location(name == "password" ? text : text.substr(equals + 1));
-    if (!address) return tl::unexpected(address.error());
+    if (!address) return std::unexpected(address.error());
     auto dataset = std::ranges::find(datasets, name, &verify::Dataset::name);
     if (dataset == datasets.end()) dataset = datasets.insert(dataset, {name, {}});
     dataset->addresses.push_back(std::move(*address));
@@ -152,7 +153,7 @@ Result<void> resolve_verify_sources(VerifyRequest& own) {
   verify::Options& options = own.options;
   for (const std::string& text : own.expected) {
     Result<verify::Address> address = parse_location(text);
-    if (!address) return tl::unexpected(address.error());
+    if (!address) return std::unexpected(address.error());
     options.expected.addresses.push_back(std::move(*address));
   }
   return parse_datasets(own.inputs, options.inputs)

@@ -44,12 +44,12 @@ class ApplicationTest {
 
   /// Fails if a record or the reference cannot be read, or `keep` fails.
   Result<harness::SuiteResult> run(const KeepScenario& keep, std::string& remark, std::string& next_step) {
-    if (const Result<void> usable = check_search_options(); !usable) return tl::unexpected(usable.error());
-    if (const Result<void> prepared = prepare(); !prepared) return tl::unexpected(prepared.error());
+    if (const Result<void> usable = check_search_options(); !usable) return std::unexpected(usable.error());
+    if (const Result<void> prepared = prepare(); !prepared) return std::unexpected(prepared.error());
     if (request_.command != Command::kReplay) withdraw_measured_verdict(scenario_);
     Result<tester::FaultFreeOutcome> made =
         tester::run_without_faults(scenario_, fault_free_settings(archives_ ? &*archives_ : nullptr), *keeper_);
-    if (!made) return tl::unexpected(made.error());
+    if (!made) return std::unexpected(made.error());
     fault_free_ = std::move(*made);
     remark += fault_free_.remark;
     if (!fault_free_.learning) return fault_free_.suite;
@@ -58,10 +58,11 @@ class ApplicationTest {
     std::ranges::for_each(tester::findings_of(fault_free_, request_.verbose), print_progress);
     if (keep) {
       Result<harness::Scenario> kept = keep(tester::with_learning(fault_free_.scenario, runs_.learning()));
-      if (!kept) return tl::unexpected(kept.error());
+      if (!kept) return std::unexpected(kept.error());
       fault_free_.scenario = std::move(*kept);
     }
-    if (const Result<void> compared = compare_with_previous(remark); !compared) return tl::unexpected(compared.error());
+    if (const Result<void> compared = compare_with_previous(remark); !compared)
+      return std::unexpected(compared.error());
     scenario_ = fault_free_.scenario;
     for (harness::RunResult& run : fault_free_.suite.runs) run.command = origin();
     Result<harness::SuiteResult> suite =
@@ -178,7 +179,7 @@ class ApplicationTest {
     if (sends_duplicates()) {
       if (const Result<void> comparable = tester::check_offsets_in_results(*spec(), fault_free_.records.steady.front());
           !comparable)
-        return tl::unexpected(comparable.error());
+        return std::unexpected(comparable.error());
       if (searches() && !passes_with_duplicates(suite)) return suite;
     }
     if (searches()) return search(std::move(suite));

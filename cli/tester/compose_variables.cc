@@ -82,7 +82,7 @@ class Interpolator {
     if (operation == "+") return value ? expand(operand, depth + 1) : std::string();
     if (value) return shown(name, *value, false);
     if (operation != "-") return "${" + name + "}";
-    return expand(operand, depth + 1).map([&](const std::string& text) { return shown(name, text, true); });
+    return expand(operand, depth + 1).transform([&](const std::string& text) { return shown(name, text, true); });
   }
 
   const VariableScope& scope_;

@@ -96,7 +96,7 @@ std::string verdict_of_test(const harness::Scenario& scenario, const harness::Su
 Result<Measurements> read_measurements(const std::string& path) {
   io::protect_input(path);
   Result<reports::JsonValue> document = read_json_file(path);
-  if (!document) return tl::unexpected(document.error());
+  if (!document) return std::unexpected(document.error());
   if (const Result<void> known = kMeasurementsSchema.check(*document); !known)
     return make_error(ErrorCode::kInvalid, path + ": " + known.error().message);
   return Measurements{std::move(*document), path};
@@ -112,7 +112,7 @@ Result<Measurements> measurements_of_scenario(const std::string& scenario) {
 
 Result<Measurements> measurements_of_results(const std::string& path) {
   const Result<harness::SuiteResult> suite = read_results_file(path);
-  if (!suite) return tl::unexpected(suite.error());
+  if (!suite) return std::unexpected(suite.error());
   const auto is_real = [](const harness::RunResult& run) { return run.real.has_value(); };
   const auto first = std::ranges::find_if(suite->runs, is_real);
   if (first == suite->runs.end())
@@ -133,14 +133,14 @@ Result<Measurements> measurements_of_records(const std::vector<std::string>& pat
   std::string worst = "PASSED";
   for (const std::string& path : paths) {
     Result<tester::Record> record = tester::read_record(path);
-    if (!record) return tl::unexpected(record.error());
+    if (!record) return std::unexpected(record.error());
     if (best && record->header.path != best->header.path)
       return make_error(ErrorCode::kInvalid,
                         fmt::format("{} and {} are from different tests; name one of them", best_path, path));
     const bool has_faults = !record->faults.ledger.empty();
     if (has_faults) {
       const Result<harness::SuiteResult> suite = judge_record_file(path, /*patterns=*/true).value();
-      if (!suite) return tl::unexpected(suite.error());
+      if (!suite) return std::unexpected(suite.error());
       const reports::SuiteVerdict verdict = reports::verdict_of({*suite});
       if (verdict.exit_code != kHeld && worst != "FAILED") worst = upper_case(verdict.word);
       ++faulty;
@@ -256,7 +256,7 @@ std::optional<Result<Measurements>> find_measurements(const std::string& path) {
 
 Result<void> add_costs(const tester::Record& timed, Measurements& measurements) {
   Result<reports::JsonValue::Object> measured = tester::measured_flink_job(timed);
-  if (!measured) return tl::unexpected(measured.error());
+  if (!measured) return std::unexpected(measured.error());
   std::erase_if(*measured, [](const reports::JsonMember& each) {
     return !is_among(each.name, "tasks process_start_ns task_start_ns");
   });

@@ -64,7 +64,7 @@ Result<void> PreviousVersion::learn(tester::FaultFreeOutcome& current, tester::F
   settings.searches = false;
   tester::ReferenceKeeper keeper({}, "", print_progress);
   Result<tester::FaultFreeOutcome> outcome = tester::run_without_faults(previous, settings, keeper);
-  if (!outcome) return tl::unexpected(outcome.error());
+  if (!outcome) return std::unexpected(outcome.error());
   if (!outcome->learning || !outcome->remark.empty()) {
     current.suite = harness::joined(std::move(current.suite), std::move(outcome->suite));
     current.remark =

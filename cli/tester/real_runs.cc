@@ -153,10 +153,10 @@ RealRuns::RealRuns(const Request& request, std::vector<std::string> settings)
       terminal_(::fcntl(STDERR_FILENO, F_DUPFD_CLOEXEC, 0)),
       began_(harness::wall_clock()) {}
 
-tl::expected<std::unique_ptr<RealRuns>, int> RealRuns::open(const Request& request, std::vector<std::string> settings,
-                                                            bool with_kafka) {
+std::expected<std::unique_ptr<RealRuns>, int> RealRuns::open(const Request& request, std::vector<std::string> settings,
+                                                             bool with_kafka) {
   const auto refuse = [](const std::string& message) {
-    return tl::unexpected(real_failure({ErrorCode::kInvalid, message}));
+    return std::unexpected(real_failure({ErrorCode::kInvalid, message}));
   };
   set_up_progress(request);
   std::unique_ptr<RealRuns> runs(new RealRuns(request, std::move(settings)));
@@ -193,7 +193,7 @@ tl::expected<std::unique_ptr<RealRuns>, int> RealRuns::open(const Request& reque
   if (!baseline) return refuse(baseline.error().message);
   runs->baseline_ = std::move(*baseline);
   std::optional<tester::KafkaInstallation> kafka = check_machine(request.real, with_kafka);
-  if (!kafka) return tl::unexpected(kUsageError);
+  if (!kafka) return std::unexpected(kUsageError);
   Result<tester::Spool> spool = tester::Spool::create();
   if (!spool) return refuse(spool.error().message);
   runs->spool_ = std::move(*spool);

@@ -45,8 +45,8 @@ struct RealBatch {
 class RealRuns {
  public:
   /// Checks the machine, reads the baseline, and prints whatever is wrong. `request` must outlive the result.
-  static tl::expected<std::unique_ptr<RealRuns>, int> open(const Request& request, std::vector<std::string> settings,
-                                                           bool with_kafka);
+  static std::expected<std::unique_ptr<RealRuns>, int> open(const Request& request, std::vector<std::string> settings,
+                                                            bool with_kafka);
 
   /// Writes reproducers with their records, and shrinks if that was asked for. A set-up failure ends the batch.
   harness::SuiteResult run(const RealBatch& batch);

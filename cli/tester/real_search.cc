@@ -64,7 +64,7 @@ Result<tester::SearchResult> resume_search(const Request& request, const tester:
                                            const RealRuns& runs, tester::SearchSettings settings) {
   if (request.real.resume.empty()) return tester::search_for_failure(subject, settings);
   Result<tester::ProgressFile> progress = tester::ProgressFile::read(request.real.resume);
-  if (!progress) return tl::unexpected(progress.error());
+  if (!progress) return std::unexpected(progress.error());
   io::release_input(request.real.resume);
   std::string fingerprint =
       fmt::format("{}/{}/{}/{}{}", tester::fingerprint_of(*runs.experiment(subject.scenario)), build_identity(),
@@ -105,7 +105,7 @@ Result<harness::SuiteResult> run_search(const Request& request, tester::SearchSu
   settings.note_failure = [&](const tester::FoundFailure& failure) { failures.announce(failure); };
   Result<tester::SearchResult> found = resume_search(request, subject, runs, settings);
   runs.keep_brokers(false);
-  if (!found) return tl::unexpected(found.error());
+  if (!found) return std::unexpected(found.error());
   harness::SuiteResult suite = std::move(fault_free);
   for (tester::FoundFailure& failure : found->failures) failures.conclude(std::move(failure), settings, suite);
   clear_status();

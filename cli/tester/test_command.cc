@@ -266,7 +266,7 @@ Result<std::string> save_as_new_file(const std::filesystem::path& first, const s
     path = first.parent_path() / fmt::format("{}-{}{}", first.stem().string(), number, first.extension().string());
   if (!std::filesystem::exists(path, ignored))
     if (Result<void> written = io::write_file(path, text, io::IfExists::kFail); !written)
-      return tl::unexpected(written.error());
+      return std::unexpected(written.error());
   return path;
 }
 
@@ -291,7 +291,7 @@ Result<harness::Scenario> write_test_scenario(harness::Scenario scenario, const 
   scenario.text =
       std::string(kTestComment) + harness::write_scenario(scenario, std::filesystem::absolute(first).parent_path());
   const Result<std::string> path = save_as_new_file(first, scenario.text);
-  if (!path) return tl::unexpected(path.error());
+  if (!path) return std::unexpected(path.error());
   scenario.path = *path;
   fmt::print(stderr, "Wrote {0}. Keep it, and run it again with: wavetank test {0}{1}\n",
              escape::terminal(escape::shell(scenario.path)), request.real.wall_time ? " --wall-time" : "");

@@ -1,5 +1,5 @@
 # A Multi-Paxos key-value store under test. This is a project of its own: copy the folder and build it anywhere.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(paxos LANGUAGES CXX)
 
 # Uses the installed package, or else builds Wavetank from the repository given with -DWAVETANK_GIT=URL.

@@ -39,7 +39,7 @@ const char* words(NodeState state) {
   return "?";
 }
 
-tl::unexpected<Error> no_such_event(std::string_view name, const Vocabulary& vocabulary) {
+std::unexpected<Error> no_such_event(std::string_view name, const Vocabulary& vocabulary) {
   std::vector<std::string> known;
   for (const EventType& event : vocabulary.events()) known.emplace_back(event.name);
   const std::string meant = did_you_mean(name, known);

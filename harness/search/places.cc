@@ -190,7 +190,7 @@ Result<PlacesOfRun> places_of(const Scenario& scenario, uint64_t seed, const std
   while (endings.empty()) endings = pool.wait(watchdog);
   if (!endings.front().answered) return make_error(ErrorCode::kInvalid, endings.front().trouble);
   auto run = decode<CalmRun>(endings.front().answer);
-  if (!run) return tl::unexpected(run.error());
+  if (!run) return std::unexpected(run.error());
   std::vector<faults::ProgressCurve::Point> points;
   for (const ProgressPoint& point : run->progress) points.push_back({point.at, point.total});
   return PlacesOfRun{std::move(run->places), run->after_healing, faults::ProgressCurve(std::move(points)), run->output};

@@ -73,10 +73,10 @@ class RestartFitter {
         fit_{.observed = job_.observed_restart} {}
 
   Result<RestartFit> fit() {
-    if (Result<void> solved = solve(true, kMostFitRuns); !solved) return tl::unexpected(solved.error());
+    if (Result<void> solved = solve(true, kMostFitRuns); !solved) return std::unexpected(solved.error());
     if (was_folded_) {
       best_miss_.reset();
-      if (Result<void> solved = solve(false, kMostCorrections); !solved) return tl::unexpected(solved.error());
+      if (Result<void> solved = solve(false, kMostCorrections); !solved) return std::unexpected(solved.error());
     }
     for (const RestartSolver::Comparison& comparison : best_comparisons_)
       if (comparison.miss() > comparison.tolerance) return make_error(ErrorCode::kInvalid, refusal(comparison));
@@ -87,7 +87,7 @@ class RestartFitter {
   Result<void> solve(bool may_fold, size_t most_runs) {
     for (size_t run = 1;; ++run) {
       const Result<faults::Episode> episode = simulate_failure(may_fold);
-      if (!episode) return tl::unexpected(episode.error());
+      if (!episode) return std::unexpected(episode.error());
       solver_.take(*episode);
       if (fit_.before == 0_s) fit_.before = solver_.headline();
       keep_if_best(*episode);
@@ -98,7 +98,7 @@ class RestartFitter {
   Result<faults::Episode> simulate_failure(bool may_fold) {
     const std::vector<std::string> settings = settings_of(solver_.moved());
     const Result<Scenario> job = read_with_values(job_, settings, job_.overrides);
-    if (!job) return tl::unexpected(job.error());
+    if (!job) return std::unexpected(job.error());
     std::vector<Scenario> failures = usual_failures_of(*job);
     std::erase_if(failures, [&](const Scenario& each) { return each.usual_failure->id != fit_.observed.failure; });
     if (failures.empty())

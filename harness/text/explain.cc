@@ -114,7 +114,7 @@ Result<std::string> explain(std::span<const SystemKind> systems, std::string_vie
       return each.find(key) != std::string::npos && each.find('.') == std::string::npos;
     });
     if (hint.empty() && longer != known.end()) hint = fmt::format("did you mean '{}'?", *longer);
-    return tl::unexpected<Error>(Error{ErrorCode::kInvalid, fmt::format("unknown key '{}'", key), std::move(hint)});
+    return std::unexpected<Error>(Error{ErrorCode::kInvalid, fmt::format("unknown key '{}'", key), std::move(hint)});
   }
   return text;
 }

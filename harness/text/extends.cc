@@ -37,13 +37,13 @@ std::string base_path(const Document& document, const std::string& text) {
 }
 
 /// Reads the base that the last of `files` names with `extends`.
-tl::expected<Document, Problem> read_base(const std::vector<Document>& files, const Node& extends) {
+std::expected<Document, Problem> read_base(const std::vector<Document>& files, const Node& extends) {
   const Document& child = files.back();
   const auto refusal = [&](const std::string& message, std::string hint = {}) {
     const auto entry = std::ranges::find(child.root.entries, "extends", &Node::Entry::key);
     const bool empty = extends.kind == Node::Kind::kNull;
-    return tl::unexpected(child.problem(empty ? entry->line : extends.line, empty ? entry->column : extends.column,
-                                        "extends: " + message, std::move(hint)));
+    return std::unexpected(child.problem(empty ? entry->line : extends.line, empty ? entry->column : extends.column,
+                                         "extends: " + message, std::move(hint)));
   };
   if (extends.kind != Node::Kind::kScalar || extends.text.empty())
     return refusal("expected the path of one file", "for example extends: base.yaml");
@@ -150,7 +150,7 @@ void erase_key(Node& map, std::string_view key) {
 
 bool read_bases(Sources& sources, std::vector<Problem>& problems) {
   while (const Node* extends = sources.files.back().root.find("extends")) {
-    tl::expected<Document, Problem> base = read_base(sources.files, *extends);
+    std::expected<Document, Problem> base = read_base(sources.files, *extends);
     if (!base) {
       problems.push_back(std::move(base.error()));
       return false;

@@ -49,7 +49,7 @@ Option cycle_phase_option() {
       "and keeps the limits from being checked at other phases.";
   option.fresh = []() -> std::shared_ptr<void> { return std::make_shared<faults::Trigger>(); };
   option.set = [](void* object, std::string_view text) {
-    return parse_cycle_phase(text).map(
+    return parse_cycle_phase(text).transform(
         [&](faults::CyclePhase phase) { static_cast<faults::Trigger*>(object)->cycle_phase = phase; });
   };
   option.get = [](const void* object) { return phase_text(static_cast<const faults::Trigger*>(object)->cycle_phase); };

@@ -233,7 +233,7 @@ void get(Reader& reader, T& value) {
 }
 
 /// The error of decode(). Out of line, because decode() is instantiated for every message type.
-[[gnu::cold, gnu::noinline]] inline tl::unexpected<Error> undecodable() {
+[[gnu::cold, gnu::noinline]] inline std::unexpected<Error> undecodable() {
   return make_error(ErrorCode::kCorrupt, "bytes do not decode");
 }
 

@@ -1,9 +1,9 @@
 // Result<T>: a value or an error, for operations that can fail.
 #pragma once
 
+#include <expected>
 #include <string>
 #include <string_view>
-#include <tl/expected.hpp>
 
 namespace wavetank {
 
@@ -22,13 +22,13 @@ struct Error {
   std::string hint = {};  ///< a suggested fix, if there is one
 };
 
-/// Has the interface of std::expected. Test it before dereferencing it.
+/// Test it before dereferencing it.
 template <class T>
-using Result = tl::expected<T, Error>;
+using Result = std::expected<T, Error>;
 
 /// Converts to a failed Result of any type.
-inline tl::unexpected<Error> make_error(ErrorCode code, std::string message) {
-  return tl::unexpected<Error>(Error{code, std::move(message)});
+inline std::unexpected<Error> make_error(ErrorCode code, std::string message) {
+  return std::unexpected<Error>(Error{code, std::move(message)});
 }
 
 constexpr std::string_view name_of(ErrorCode code) {

@@ -142,7 +142,7 @@ Result<std::optional<verify::Verification>> read_verification(const JsonValue& d
 }
 
 Result<harness::SuiteResult> read_results(const JsonValue& document) {
-  if (const Result<void> known = kResultsSchema.check(document); !known) return tl::unexpected(known.error());
+  if (const Result<void> known = kResultsSchema.check(document); !known) return std::unexpected(known.error());
   harness::SuiteResult suite;
   JsonReading reading;
   reading.read(document, suite);

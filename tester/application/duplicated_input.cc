@@ -61,7 +61,7 @@ std::vector<DuplicatedInput> duplicated_inputs_of(const ApplicationSpec& spec) {
   std::vector<DuplicatedInput> all;
   for (const InputSpec& input : spec.inputs)
     if (input.duplicate > Probability::never())
-      all.push_back({input.name, read_sample(input).map(&Sample::size).value_or(0), input.duplicate});
+      all.push_back({input.name, read_sample(input).transform(&Sample::size).value_or(0), input.duplicate});
   return all;
 }
 
@@ -89,7 +89,7 @@ Result<void> check_offsets_in_results(const ApplicationSpec& spec, const Record&
       const OutputSpec output_spec = spec.output(output.name);
       if (output.kind == Stream::Kind::kInput || output_spec.guarantee == "none") continue;
       if (const std::string column = column_with_offsets(output, output_spec, *topic); !column.empty())
-        return tl::unexpected(
+        return std::unexpected(
             Error{ErrorCode::kInvalid,
                   fmt::format("the field `{}` of {} seems to hold offsets of {}, which `duplicate` shifts", column,
                               output.name, input.name),

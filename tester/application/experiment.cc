@@ -148,7 +148,7 @@ class ApplicationExperiment final : public Experiment {
     if (run_.origins.empty() || spec_.backlog) setup.pace = {};
     for (const InputSpec& input : spec_.inputs)
       if (input.is_topic())
-        setup.topics.push_back({input.name, read_sample(input).map(&Sample::partitions).value_or(1), true});
+        setup.topics.push_back({input.name, read_sample(input).transform(&Sample::partitions).value_or(1), true});
     for (const OutputSpec& output : spec_.outputs)
       if (output.partitions != 0) setup.topics.push_back({output.name, output.partitions});
     setup.default_partitions = setup.topics.empty() ? kDefaultPartitions : setup.topics.front().partitions;
@@ -188,7 +188,7 @@ class ApplicationExperiment final : public Experiment {
 
   Result<std::unique_ptr<InputSource>> input(uint64_t /*seed*/) const override {
     Result<std::vector<Sample>> samples = read_input(spec_);
-    if (!samples) return tl::unexpected(samples.error());
+    if (!samples) return std::unexpected(samples.error());
     return sample_source(std::move(*samples), run_.reordered);
   }
 

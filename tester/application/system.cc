@@ -123,7 +123,7 @@ class ApplicationSystem final : public System, public harness::SyntaxExtension, 
   std::vector<Section> sections() override {
     return {{"", &application_options(), &spec}, {"expect", &application_expect_options(), &spec}};
   }
-  Duration duration() const override { return read_input(spec).map(duration_of).value_or(0_s); }
+  Duration duration() const override { return read_input(spec).transform(duration_of).value_or(0_s); }
 
   void prepare_merge(Node& /*inherited*/, Node& overriding, const std::filesystem::path& from,
                      const std::filesystem::path& to) const override {

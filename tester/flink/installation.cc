@@ -106,7 +106,7 @@ FlinkInstallation flink_in(const std::filesystem::path& home, const std::string&
   return flink;
 }
 
-tl::unexpected<Error> missing_flink(const std::string& version) {
+std::unexpected<Error> missing_flink(const std::string& version) {
   return missing_piece(fmt::format("Flink {}{}is not installed", version, version.empty() ? "" : " "),
                        fmt::format("wavetank test --install-flink {}\nor unpack it, and name its folder in FLINK_HOME",
                                    version.empty()  ? "2"
@@ -117,7 +117,7 @@ tl::unexpected<Error> missing_flink(const std::string& version) {
 /// FLINK_HOME first, and then those in the cache from the latest on. `wanted` is only for the advice.
 Result<std::vector<FlinkInstallation>> installed_flinks(const std::string& wanted) {
   const Result<std::string> java = find_java();
-  if (!java) return tl::unexpected(java.error());
+  if (!java) return std::unexpected(java.error());
   if (io::find_program("javac", java_tools(*java)).empty())
     return missing_piece(fmt::format("a Flink job needs a JDK, and {} has no `javac`", *java),
                          "sudo apt-get install default-jdk-headless");
@@ -133,7 +133,7 @@ Result<std::vector<FlinkInstallation>> installed_flinks(const std::string& wante
     all.insert(all.begin(), flink_in(home, *java));
     if (all.front().version.empty())
       return missing_piece(fmt::format("FLINK_HOME: {} has no lib/flink-dist*.jar", home),
-                           missing_flink(wanted).value().hint);
+                           missing_flink(wanted).error().hint);
   }
   return all;
 }

@@ -24,7 +24,7 @@ constexpr std::string_view kPythonDriverOptions =
 
 Result<std::string> pyflink_jar_for(const FlinkSpec& spec, const std::string& directory, const std::string& version) {
   const Result<PyFlink> python = find_pyflink(spec, directory);
-  if (!python) return tl::unexpected(python.error());
+  if (!python) return std::unexpected(python.error());
   if (flink_minor(python->version) == flink_minor(version)) return python->jar;
   return missing_piece(
       fmt::format("the job runs on Flink {}, but {} has PyFlink {}", version, python->executable, python->version),
@@ -49,19 +49,19 @@ WantedFlink wanted_flink(const FlinkSpec& spec, const std::string& directory) {
 
 Result<FlinkRuntimeFiles> find_flink_for(const FlinkSpec& spec, const std::string& directory) {
   if (spec.is_python())
-    if (const Result<PyFlink> python = find_pyflink(spec, directory); !python) return tl::unexpected(python.error());
+    if (const Result<PyFlink> python = find_pyflink(spec, directory); !python) return std::unexpected(python.error());
   const WantedFlink wanted = wanted_flink(spec, directory);
   Result<FlinkInstallation> flink = wanted.is_minimum ? find_flink_since(wanted.version) : find_flink(wanted.version);
   if (!flink) {
     if (!wanted.source.empty()) flink.error().message += fmt::format("; the version comes from {}", wanted.source);
-    return tl::unexpected(flink.error());
+    return std::unexpected(flink.error());
   }
   FlinkRuntimeFiles found{*flink, flink_libraries(spec, directory)};
   const auto connectors = flink_connector_jars(flink->version, needed_flink_connectors(spec, directory), spec.is_jar());
-  if (!connectors) return tl::unexpected(connectors.error());
+  if (!connectors) return std::unexpected(connectors.error());
   found.libraries.insert(found.libraries.end(), connectors->begin(), connectors->end());
   if (!spec.is_python()) return found;
-  return pyflink_jar_for(spec, directory, flink->version).map([&](const std::string& jar) {
+  return pyflink_jar_for(spec, directory, flink->version).transform([&](const std::string& jar) {
     found.libraries.push_back(jar);
     return found;
   });

@@ -85,7 +85,7 @@ Result<void> download_connector(const std::string& version, const std::string& n
       missing_piece("Wavetank knows no release of " + title, "name its jar with --flink-library or in flink.libraries");
   for (const std::vector<MavenPackage>& packages : connector_packages(name, version))
     if (!installed) installed = install_with_maven(title, packages, flink_connectors_folder(version) / name / "lib");
-  return installed.map([](const std::string& /*folder*/) {});
+  return installed.transform([](const std::string& /*folder*/) {});
 }
 
 /// It would replace the folder that stands in for that store.
@@ -139,7 +139,7 @@ Result<std::vector<std::string>> flink_connector_jars(const std::string& version
                                                       bool for_jar) {
   std::vector<std::string> all;
   for (const std::string& name : names) {
-    if (const Result<void> known = check_connector_name(name); !known) return tl::unexpected(known.error());
+    if (const Result<void> known = check_connector_name(name); !known) return std::unexpected(known.error());
     const std::string folder = for_jar && name == "kafka" ? kKafkaForJars : name;
     const std::vector<std::string> jars = jars_in(flink_connectors_folder(version) / folder / "lib");
     if (jars.empty())

@@ -37,7 +37,7 @@ std::string namespace_remedies() {
 Result<void> check_namespaces() {
   const Result<Bytes> tried = in_sandbox([](const Sandbox&) { return Bytes(); }, {});
   if (tried) return {};
-  return tl::unexpected(Error{ErrorCode::kInvalid, tried.error().message, namespace_remedies()});
+  return std::unexpected(Error{ErrorCode::kInvalid, tried.error().message, namespace_remedies()});
 }
 
 }  // namespace wavetank::tester

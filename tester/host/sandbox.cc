@@ -142,7 +142,7 @@ void kill_descendants() {
   ::_exit(0);
 }
 
-tl::unexpected<Error> cannot_create(const std::string& folder, const std::error_code& error) {
+std::unexpected<Error> cannot_create(const std::string& folder, const std::error_code& error) {
   return make_error(ErrorCode::kInvalid, fmt::format("cannot create {}: {}", folder, error.message()));
 }
 
@@ -171,7 +171,7 @@ Result<std::string> create_new_folder(const std::string& parent, const std::stri
 OrRunError<Bytes> in_sandbox(const std::function<Bytes(const Sandbox&)>& work, const SandboxOptions& options) {
   const bool temporary = options.folder.empty();
   const Result<std::string> folder = temporary ? create_temporary_folder() : options.folder;
-  if (!folder) return tl::unexpected(folder.error());
+  if (!folder) return std::unexpected(folder.error());
   const Sandbox sandbox{std::filesystem::absolute(*folder), options.isolated, ::geteuid(), ::getegid(),
                         options.broker_namespace};
   const io::Descriptor file(::memfd_create("reply", MFD_CLOEXEC));
@@ -209,7 +209,7 @@ OrRunError<Bytes> take_sandbox_result() {
   if (!reply || ::ftruncate(reply_file, 0) != 0)
     return make_error(ErrorCode::kInputOutput, "the real run ended without a result");
   if (!reply->error.empty())
-    return tl::unexpected(RunError({ErrorCode::kInvalid, reply->error, reply->hint}, reply->breakdown));
+    return std::unexpected(RunError({ErrorCode::kInvalid, reply->error, reply->hint}, reply->breakdown));
   return Bytes::copy_of(reply->value);
 }
 

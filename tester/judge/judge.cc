@@ -198,7 +198,7 @@ struct CheckedData {
 Result<CheckedData> check_data(const OutputJudge& experiment, const Calls& calls, bool caught_up,
                                harness::RunResult& run) {
   Result<OutputJudgement> output = experiment.judge_output(calls.record(), caught_up, run);
-  if (!output) return tl::unexpected(output.error());
+  if (!output) return std::unexpected(output.error());
   CheckedData data{std::move(*output)};
   review_of(calls.record()).doubt_damage(calls.record(), data.output.damaged, run);
   data.damage = judge_strictly(experiment.scenario(), calls, data.output, run);

@@ -314,7 +314,7 @@ ProgressSurvey KafkaAdmin::complete(ProgressSurvey survey, const std::set<std::s
 Stream KafkaAdmin::read_topic(Stream stream) {
   records::Control control;
   const auto topic = records::open_topic({servers_, stream.name}, {}, control);
-  Result<bool> more = topic ? Result<bool>(true) : tl::unexpected(topic.error());
+  Result<bool> more = topic ? Result<bool>(true) : std::unexpected(topic.error());
   const auto copy = [](std::optional<std::string_view> bytes) { return std::optional<std::string>(bytes); };
   for (records::KafkaRecord record; more && (more = (*topic)->next(record)) && *more;) {
     stream.log_append_time = record.log_append_time;

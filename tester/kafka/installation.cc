@@ -49,7 +49,7 @@ Result<std::string> copy_maven_dependencies(const std::string& name, const std::
   std::filesystem::create_directories(home, error);
   Result<void> written = io::write_file(home / "pom.xml", fmt::format(kMavenPom, elements));
   if (written && only_central) written = io::write_file(home / "settings.xml", kOnlyMavenCentral);
-  if (!written) return tl::unexpected(written.error());
+  if (!written) return std::unexpected(written.error());
   // The folder gets its name only when it is complete. Without `noreset`, Maven writes escape codes even into a file.
   const std::string command = fmt::format(
       "cd {} && mvn --batch-mode --quiet -Djansi.noreset=true {}dependency:copy-dependencies -DoutputDirectory=partial "
@@ -62,8 +62,8 @@ Result<std::string> copy_maven_dependencies(const std::string& name, const std::
 
 }  // namespace
 
-tl::unexpected<Error> missing_piece(std::string message, std::string hint) {
-  return tl::unexpected(Error{ErrorCode::kInvalid, std::move(message), std::move(hint)});
+std::unexpected<Error> missing_piece(std::string message, std::string hint) {
+  return std::unexpected(Error{ErrorCode::kInvalid, std::move(message), std::move(hint)});
 }
 
 std::filesystem::path cache_folder() {

@@ -46,6 +46,6 @@ std::filesystem::path cache_folder();
 /// Sorted, because the order of a folder differs between installations.
 std::vector<std::string> jars_in(const std::string& folder);
 /// A set-up error, with the command or the step that supplies what is missing.
-tl::unexpected<Error> missing_piece(std::string message, std::string hint);
+std::unexpected<Error> missing_piece(std::string message, std::string hint);
 
 }  // namespace wavetank::tester

@@ -43,7 +43,7 @@ Result<std::vector<JarEntry>> read_jar(const std::string& jar, std::string_view 
 
 Result<Definitions> read_definitions(const std::string& jar) {
   const Result<std::vector<JarEntry>> entries = read_jar(jar, "common/message/", ".json");
-  if (!entries) return tl::unexpected(entries.error());
+  if (!entries) return std::unexpected(entries.error());
   Definitions definitions;
   for (const JarEntry& entry : *entries)
     if (const Result<void> added = definitions.add(entry.text); !added)

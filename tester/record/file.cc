@@ -207,7 +207,7 @@ Result<Record> read_record(const std::string& path) {
     if (text.size() < limits::kEventFileBytes) return parse_record(text);
     return make_error(ErrorCode::kInvalid, "the record is larger than 8 GiB, which is the limit");
   };
-  return unpacked_file(path, limits::kEventFileBytes).and_then(parse).map_error([&](const Error& error) {
+  return unpacked_file(path, limits::kEventFileBytes).and_then(parse).transform_error([&](const Error& error) {
     return Error{error.code, path + ": " + error.message};
   });
 }

@@ -24,7 +24,7 @@ struct SpoolHeader {
 Result<Spool> Spool::create() {
   std::error_code ignored;
   Result<io::Descriptor> file = records::temporary_file(std::filesystem::temp_directory_path(ignored));
-  if (!file) return tl::unexpected(file.error());
+  if (!file) return std::unexpected(file.error());
   ::fcntl(file->number(), F_SETFL, O_APPEND);
   Spool spool;
   spool.file_ = std::move(*file);

@@ -57,9 +57,9 @@ class FaultFreeRuns {
   }
 
   Result<FaultFreeOutcome> run() {
-    if (const Result<void> loaded = load_reference(); !loaded) return tl::unexpected(loaded.error());
+    if (const Result<void> loaded = load_reference(); !loaded) return std::unexpected(loaded.error());
     do {
-      if (const Result<void> made = run_and_learn(); !made) return tl::unexpected(made.error());
+      if (const Result<void> made = run_and_learn(); !made) return std::unexpected(made.error());
     } while (!suite_.interrupted && adjust());
     if (spec() != nullptr) conclude_for_application();
     if (!outcome_.learning && !suite_.interrupted && harness::exit_code(suite_) != harness::exit_codes::kUsageError)
@@ -87,7 +87,7 @@ class FaultFreeRuns {
   Result<void> load_reference() {
     if (spec() == nullptr) return {};
     Result<std::optional<KeptReference>> kept = keeper_.load(outcome_.scenario, settings_.virtual_time);
-    if (!kept) return tl::unexpected(kept.error());
+    if (!kept) return std::unexpected(kept.error());
     kept_ = std::move(*kept);
     if (kept_ && kept_->needed_records < needed_records_) extend_input({kept_->needed_records, needs_.longest});
     if (needed_records_ != 0) report_input("Input must flow before, during and after each fault");

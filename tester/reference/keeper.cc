@@ -64,7 +64,7 @@ Result<std::optional<KeptReference>> ReferenceKeeper::load(const harness::Scenar
     return make_error(ErrorCode::kInvalid, fmt::format("--reference: the folder {} does not exist", folder.string()));
   Result<std::optional<KeptReference>> kept = read_reference(home_.path);
   if (!kept && home_.named)
-    return tl::unexpected(
+    return std::unexpected(
         Error{ErrorCode::kInvalid, "--reference: " + kept.error().message, "delete that file, or name a new one"});
   if (!kept) {
     report_progress_(fmt::format("warning: {}. The test learns its reference anew, and leaves that file as it is.",

@@ -39,7 +39,7 @@ std::string_view take_lines(std::string_view& text, uint64_t count) {
 Result<ReferenceHeader> parse_reference_header(std::string_view line) {
   const Result<reports::JsonValue> json = reports::parse_json(line);
   if (const Result<void> known = kReferenceSchema.check(json.value_or(reports::JsonValue())); !known)
-    return tl::unexpected(known.error());
+    return std::unexpected(known.error());
   ReferenceHeader header;
   reports::JsonReading reading;
   if (const reports::JsonValue* const member = json->find("header")) reading.read(*member, header);
@@ -50,7 +50,7 @@ Result<ReferenceHeader> parse_reference_header(std::string_view line) {
 }
 
 Result<ReferenceHeader> parse_first_line(std::string_view text) {
-  return parse_reference_header(take_lines(text, 1)).map_error([](const Error& error) {
+  return parse_reference_header(take_lines(text, 1)).transform_error([](const Error& error) {
     return Error{ErrorCode::kInvalid, "line 1: " + error.message};
   });
 }
@@ -59,13 +59,13 @@ Result<KeptReference> parse_reference(std::string_view text) {
   if (text.size() >= limits::kEventFileBytes)
     return make_error(ErrorCode::kInvalid, "the reference is larger than 8 GiB, which is the limit");
   const Result<ReferenceHeader> header = parse_first_line(take_lines(text, 1));
-  if (!header) return tl::unexpected(header.error());
+  if (!header) return std::unexpected(header.error());
   KeptReference reference{header->fingerprint, header->needed_records};
   uint64_t lines_before = 1;
   for (const uint64_t lines : header->lines_of_runs) {
     // The parser skips empty lines but counts them, so that an error has the line of the whole file.
     Result<Record> run = parse_record(std::string(lines_before, '\n').append(take_lines(text, lines)));
-    if (!run) return tl::unexpected(run.error());
+    if (!run) return std::unexpected(run.error());
     if (run->first_fault() != Time::never() ||
         std::ranges::any_of(run->streams, [](const Stream& stream) { return stream.reference != 0; }))
       return make_error(ErrorCode::kCorrupt, fmt::format("line {}: this is no fault-free run", lines_before + 1));

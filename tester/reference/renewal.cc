@@ -28,8 +28,8 @@ bool allows_the_same(const Learning& one, const Learning& other) {
 
 }  // namespace
 
-tl::expected<RenewedReference, std::string> renew_reference(const harness::Scenario& scenario,
-                                                            const FaultFreeRecords& kept, const Record& fresh) {
+std::expected<RenewedReference, std::string> renew_reference(const harness::Scenario& scenario,
+                                                             const FaultFreeRecords& kept, const Record& fresh) {
   const ApplicationSpec& spec = *application_of(scenario);
   const Learning before = learn_application(scenario, kept);
   RenewedReference renewed{kept};
@@ -37,11 +37,11 @@ tl::expected<RenewedReference, std::string> renew_reference(const harness::Scena
   renewed.learning = learn_application(scenario, renewed.runs);
   std::vector<std::string> changed = outputs_changed_in(spec, fresh, before);
   if (changed.empty()) changed = outputs_changed_in(spec, kept.steady.front(), renewed.learning);
-  if (!changed.empty()) return tl::unexpected(fmt::format("the results in {} differ", fmt::join(changed, " and ")));
+  if (!changed.empty()) return std::unexpected(fmt::format("the results in {} differ", fmt::join(changed, " and ")));
   if (!std::ranges::equal(before.outputs, renewed.learning.outputs, is_learnt_alike))
-    return tl::unexpected<std::string>("the outputs or their contracts differ");
+    return std::unexpected<std::string>("the outputs or their contracts differ");
   if (!allows_the_same(before, renewed.learning))
-    return tl::unexpected<std::string>("the order or the duplicates of the results differ");
+    return std::unexpected<std::string>("the order or the duplicates of the results differ");
   return renewed;
 }
 

@@ -26,9 +26,9 @@ BOOST_DESCRIBE_STRUCT(StoredEnding, (), (groups, record, error, hint, breakdown)
 
 Result<BranchedRun> BranchedRun::create() {
   Result<Spool> endings = Spool::create();
-  if (!endings) return tl::unexpected(endings.error());
+  if (!endings) return std::unexpected(endings.error());
   Result<std::shared_ptr<Shared>> shared = make_shared_value<Shared>();
-  if (!shared) return tl::unexpected(shared.error());
+  if (!shared) return std::unexpected(shared.error());
   BranchedRun made;
   made.endings_ = std::move(*endings);
   made.shared_ = std::move(*shared);
@@ -89,17 +89,19 @@ void BranchedRun::run(const Experiment& first, std::span<const harness::Scenario
   note_groups({all});
   const Result<std::string> folder =
       options.keep.empty() ? std::string() : create_new_folder(options.keep, first.scenario().name + "-search");
-  if (!folder) return report(tl::unexpected(folder.error()));
+  if (!folder) return report(std::unexpected(folder.error()));
   WorldOrder order = world_order(first, setup, seed, options);
   order.sandbox.folder = *folder;
   order.take_branch = [&](const OrRunError<Bytes>& bytes, const supervisor::Trace& trace) {
-    report(record_from(bytes, trace, options).map_error([&](const RunError& error) { return secrets.hidden(error); }));
+    report(record_from(bytes, trace, options).transform_error([&](const RunError& error) {
+      return secrets.hidden(error);
+    }));
   };
   const OrRunError<Bytes> done = options.platform(order, [&](const World& world) {
     const BranchPlans branch_plans = [&](const std::vector<PlanGroup>& groups) { return branch(world, groups); };
     return encode(drive(first, {plans, branch_plans}, seed, options, world));
   });
-  if (!done) report(tl::unexpected(secrets.hidden(done.error())));
+  if (!done) report(std::unexpected(secrets.hidden(done.error())));
 }
 
 std::vector<BranchedRun::Ending> BranchedRun::take_endings() {
@@ -108,7 +110,7 @@ std::vector<BranchedRun::Ending> BranchedRun::take_endings() {
     Result<StoredEnding> stored = decode<StoredEnding>(Bytes::copy_of(text));
     if (!stored) continue;
     const RunError error({ErrorCode::kInvalid, stored->error, stored->hint}, stored->breakdown);
-    Ending& ending = endings.emplace_back(Ending{{}, tl::unexpected(error)});
+    Ending& ending = endings.emplace_back(Ending{{}, std::unexpected(error)});
     if (stored->record) ending.record = std::move(*stored->record);
     // Several groups are noted only while a snapshot is taken or restored.
     if (stored->groups.size() > 1 || stored->breakdown.kind == RunError::Kind::kNoSnapshot)

@@ -69,7 +69,7 @@ WorldOrder world_order(const Experiment& experiment, const Setup& setup, uint64_
 
 OrRunError<Record> record_from(const OrRunError<Bytes>& bytes, const supervisor::Trace& trace,
                                const RealOptions& options) {
-  if (!bytes) return tl::unexpected(bytes.error());
+  if (!bytes) return std::unexpected(bytes.error());
   OrRunError<Record> record = decode<Record>(*bytes);
   if (!record) return record;
   record->header.digest = trace.digest;

@@ -21,11 +21,11 @@ Result<std::string> query_text(const std::string& location, const std::string& q
   const Result<records::StreamPointer> rows = records::is_postgres_address(location)
                                                   ? records::query_postgres({location, query}, control)
                                                   : records::query_sqlite({location, query}, control);
-  if (!rows) return tl::unexpected(rows.error());
+  if (!rows) return std::unexpected(rows.error());
   std::string text;
   for (std::array<char, 1 << 14> buffer{};;) {
     const Result<size_t> size = (*rows)->read(buffer);
-    if (!size) return tl::unexpected(size.error());
+    if (!size) return std::unexpected(size.error());
     if (*size == 0) return text;
     text.append(buffer.data(), *size);
   }
@@ -47,7 +47,7 @@ RowReader query_reader(RunMachines& machines, const std::string& location, const
     if (std::error_code error; !records::is_postgres_address(full) && !std::filesystem::exists(full, error))
       return records::invalid(fmt::format(
           "there is no file {0} in WAVETANK_SHARED; the program must write it as $WAVETANK_SHARED/{0}", location));
-    return query_text(full, query).map(lines_of);
+    return query_text(full, query).transform(lines_of);
   });
 }
 

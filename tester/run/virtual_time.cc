@@ -72,7 +72,7 @@ Duration take_rewind_period() {
 OrRunError<Bytes> result_of_harness(const supervisor::Supervision& outcome) {
   if (outcome) return take_sandbox_result();
   const supervisor::Failure& failure = outcome.error();
-  return tl::unexpected(RunError(
+  return std::unexpected(RunError(
       {ErrorCode::kInvalid, failure.message,
        fmt::format("{} To test it in wall time, add `time: wall` to the scenario, or pass --wall-time.", kNoVerdict)},
       {.kind = failure.refusal.empty() ? RunError::Kind::kTester : RunError::Kind::kNoSnapshot,
@@ -129,7 +129,7 @@ OrRunError<Bytes> in_virtual_time(const WorldOrder& order, const WorldWork& work
   OrRunError<Bytes> bytes = in_sandbox(inside, order.sandbox);
   if (!bytes) return bytes;
   Result<SupervisedReply> reply = decode<SupervisedReply>(*bytes);
-  if (!reply) return tl::unexpected(reply.error());
+  if (!reply) return std::unexpected(reply.error());
   if (order.trace != nullptr) *order.trace = std::move(reply->trace);
   return Bytes::copy_of(reply->value);
 }
@@ -142,7 +142,7 @@ Result<void> check_virtual_time() {
     return Bytes();
   };
   const Result<Bytes> ran = in_sandbox(inside, {});
-  return ran.map([](const Bytes& /*nothing*/) {});
+  return ran.transform([](const Bytes& /*nothing*/) {});
 }
 
 }  // namespace wavetank::tester

@@ -25,12 +25,12 @@ struct AvroFile {
   nlohmann::json json = {};
 };
 
-tl::unexpected<harness::Problem> avro_file_problem(const std::string& path, std::string message,
-                                                   std::string hint = {}) {
-  return tl::unexpected(harness::Problem{.file = path, .message = std::move(message), .hint = std::move(hint)});
+std::unexpected<harness::Problem> avro_file_problem(const std::string& path, std::string message,
+                                                    std::string hint = {}) {
+  return std::unexpected(harness::Problem{.file = path, .message = std::move(message), .hint = std::move(hint)});
 }
 
-tl::expected<AvroFile, harness::Problem> read_avro_file(const std::string& role, const std::string& path) {
+std::expected<AvroFile, harness::Problem> read_avro_file(const std::string& role, const std::string& path) {
   Result<std::string> text = records::read_schema_file(role, path);
   if (!text) return avro_file_problem(path, text.error().message);
   AvroFile file{path, std::move(*text)};
@@ -42,10 +42,10 @@ tl::expected<AvroFile, harness::Problem> read_avro_file(const std::string& role,
     });
   } catch (const nlohmann::json::parse_error& error) {
     const std::string_view before = std::string_view(file.text).substr(0, error.byte - 1);
-    return tl::unexpected(harness::Problem{.file = path,
-                                           .line = static_cast<int>(std::ranges::count(before, '\n')) + 1,
-                                           .column = static_cast<int>(before.size() - before.rfind('\n')),
-                                           .message = "the Avro schema is not valid JSON"});
+    return std::unexpected(harness::Problem{.file = path,
+                                            .line = static_cast<int>(std::ranges::count(before, '\n')) + 1,
+                                            .column = static_cast<int>(before.size() - before.rfind('\n')),
+                                            .message = "the Avro schema is not valid JSON"});
   } catch (const nlohmann::json::exception&) {
     return avro_file_problem(path, "the Avro schema has a number that is too large");
   }
@@ -103,7 +103,7 @@ class AvroLibrary {
     });
   }
 
-  tl::expected<void, harness::Problem> check_references() const {
+  std::expected<void, harness::Problem> check_references() const {
     for (const Reference& each : references_)
       if (!definitions_.contains(resolve(each.name, each.space)))
         return avro_file_problem(
@@ -160,28 +160,28 @@ class AvroLibrary {
 
 }  // namespace
 
-tl::expected<std::string, harness::Problem> read_avro_files(const std::string& role,
-                                                            const std::vector<std::string>& paths) {
+std::expected<std::string, harness::Problem> read_avro_files(const std::string& role,
+                                                             const std::vector<std::string>& paths) {
   std::vector<AvroFile> files;
   for (const std::string& path : paths) {
-    tl::expected<AvroFile, harness::Problem> file = read_avro_file(role, path);
-    if (!file) return tl::unexpected(file.error());
+    std::expected<AvroFile, harness::Problem> file = read_avro_file(role, path);
+    if (!file) return std::unexpected(file.error());
     files.push_back(std::move(*file));
   }
   AvroLibrary library(files);
   AvroFile* main = &files.back();
   for (AvroFile& file : files)
     if (!library.is_used_elsewhere(file)) main = &file;
-  const tl::expected<void, harness::Problem> defined = library.check_references();
+  const std::expected<void, harness::Problem> defined = library.check_references();
   if (files.size() > 1) {
-    if (!defined) return tl::unexpected(defined.error());
+    if (!defined) return std::unexpected(defined.error());
     if (!library.expand(main->json, "", 0))
       return avro_file_problem(main->path, "the Avro schema is nested too deeply");
     main->text = main->json.dump();
   }
   const auto parsed = records::AvroSchema::parse({main->text});
   if (parsed) return std::move(main->text);
-  return defined ? avro_file_problem(main->path, parsed.error().message) : tl::unexpected(defined.error());
+  return defined ? avro_file_problem(main->path, parsed.error().message) : std::unexpected(defined.error());
 }
 
 }  // namespace wavetank::tester

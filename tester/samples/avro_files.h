@@ -11,7 +11,7 @@ namespace wavetank::tester {
 
 /// The schema of the last file whose type no other file uses. The text defines each type where it is first used, as
 /// that of a generated class does. A problem names its file. `role` is "the schema of orders".
-tl::expected<std::string, harness::Problem> read_avro_files(const std::string& role,
-                                                            const std::vector<std::string>& paths);
+std::expected<std::string, harness::Problem> read_avro_files(const std::string& role,
+                                                             const std::vector<std::string>& paths);
 
 }  // namespace wavetank::tester

@@ -26,8 +26,8 @@ std::set<uint32_t> dumped_schema_ids(const OriginalSample& sample, bool keys) {
 }
 
 /// The input's `schema`, which is `text`, can stand for one id of its values.
-tl::expected<void, harness::Problem> add_dumped_ids(const OriginalSample& sample, const std::string& text,
-                                                    SchemaRegistry& registry) {
+std::expected<void, harness::Problem> add_dumped_ids(const OriginalSample& sample, const std::string& text,
+                                                     SchemaRegistry& registry) {
   for (const bool keys : {false, true}) {
     std::set<uint32_t> ids = dumped_schema_ids(sample, keys);
     std::erase_if(ids, [&](uint32_t id) { return registry.knows(id); });
@@ -45,18 +45,18 @@ tl::expected<void, harness::Problem> add_dumped_ids(const OriginalSample& sample
 
 }  // namespace
 
-tl::expected<SchemaRegistry, harness::Problem> initial_registry(const ApplicationSpec& spec) {
+std::expected<SchemaRegistry, harness::Problem> initial_registry(const ApplicationSpec& spec) {
   const auto service = std::ranges::find(spec.services, true, &ServiceSpec::schema_registry);
   if (service == spec.services.end() || service->has_process()) return {};
   auto registry = read_registry(service->schemas);
   const auto schemas = read_schemas(spec);
-  if (!registry || !schemas) return tl::unexpected(registry ? schemas.error() : registry.error());
+  if (!registry || !schemas) return std::unexpected(registry ? schemas.error() : registry.error());
   for (const InputSpec& input : spec.inputs) {
     const auto topic_schema = std::ranges::find(*schemas, input.name, &TopicSchema::topic);
     const auto added = read_original_sample(input).and_then([&](const OriginalSample& sample) {
       return add_dumped_ids(sample, topic_schema == schemas->end() ? "" : topic_schema->text, *registry);
     });
-    if (!added) return tl::unexpected(added.error());
+    if (!added) return std::unexpected(added.error());
   }
   for (const TopicSchema& schema : *schemas) registry->add_avro(schema.topic + "-value", schema.text);
   return registry;

@@ -8,6 +8,6 @@ namespace wavetank::tester {
 
 /// What the built-in registry holds at the start: the service's `schemas`, and each topic's `schema` under the subject
 /// TOPIC-value. Fails if a dump has an id without a schema. Empty if the scenario has no built-in registry.
-tl::expected<SchemaRegistry, harness::Problem> initial_registry(const ApplicationSpec& spec);
+std::expected<SchemaRegistry, harness::Problem> initial_registry(const ApplicationSpec& spec);
 
 }  // namespace wavetank::tester

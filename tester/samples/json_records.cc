@@ -12,7 +12,7 @@
 
 namespace wavetank::tester {
 
-tl::expected<std::vector<JsonRecord>, harness::Problem> split_json_records(std::string_view text, size_t most) {
+std::expected<std::vector<JsonRecord>, harness::Problem> split_json_records(std::string_view text, size_t most) {
   records::Text split(records::split_json(records::memory_stream(text)), {});
   std::string flat(text);
   std::ranges::replace_if(
@@ -22,14 +22,15 @@ tl::expected<std::vector<JsonRecord>, harness::Problem> split_json_records(std::
   size_t end = 0;
   for (int line = 1; records.size() < most;) {
     const Result<std::optional<std::string_view>> next = split.next_line();
-    if (!next) return tl::unexpected(harness::Problem{.message = next.error().message});
+    if (!next) return std::unexpected(harness::Problem{.message = next.error().message});
     const std::string_view element = next->value_or("");
     if (element.empty()) break;
     const size_t previous = std::exchange(begin, flat.find(element, end));
     end = begin + element.size();
     line += static_cast<int>(std::ranges::count(text.substr(previous, begin - previous), '\n'));
     if (parse_binary_json(element).is_discarded())
-      return tl::unexpected(harness::Problem{.line = line, .message = "the record that begins here is not valid JSON"});
+      return std::unexpected(
+          harness::Problem{.line = line, .message = "the record that begins here is not valid JSON"});
     const bool indented = text.substr(begin, end - begin) != element;
     records.push_back({indented ? without_json_blanks(element) : std::string(element), line});
   }

@@ -17,8 +17,8 @@ struct JsonRecord {
 };
 
 /// At most `most` of them. A problem has only a message and, if it is known, the line.
-tl::expected<std::vector<JsonRecord>, harness::Problem> split_json_records(std::string_view text,
-                                                                           size_t most = SIZE_MAX);
+std::expected<std::vector<JsonRecord>, harness::Problem> split_json_records(std::string_view text,
+                                                                            size_t most = SIZE_MAX);
 
 std::string without_json_blanks(std::string_view json);
 

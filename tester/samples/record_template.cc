@@ -114,9 +114,9 @@ Result<void> check_template_fields(std::string_view text, const std::string& rec
   const Fields fields = references.empty() ? Fields() : fields_for_template(record);
   for (const harness::FieldReference& reference : references)
     if (!fields.contains(reference.name))
-      return tl::unexpected(Error{ErrorCode::kInvalid,
-                                  fmt::format("{}: the record has no field '{}'", key, reference.name),
-                                  "its fields are " + field_names(fields)});
+      return std::unexpected(Error{ErrorCode::kInvalid,
+                                   fmt::format("{}: the record has no field '{}'", key, reference.name),
+                                   "its fields are " + field_names(fields)});
   return {};
 }
 

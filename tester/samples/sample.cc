@@ -84,8 +84,8 @@ std::string shown_sample_bytes(const std::string& bytes) {
   return escape::excerpt(shown, kShown);
 }
 
-tl::expected<void, harness::Problem> check_repetition(const OriginalSample& sample,
-                                                      const SampleRepetition& repetition) {
+std::expected<void, harness::Problem> check_repetition(const OriginalSample& sample,
+                                                       const SampleRepetition& repetition) {
   if (sample.rounds() == 0) return {};
   const int64_t seconds = repetition.period_seconds * static_cast<int64_t>(sample.rounds());
   for (const OriginalRecord& each : sample.records) {
@@ -103,11 +103,11 @@ tl::expected<void, harness::Problem> check_repetition(const OriginalSample& samp
   return {};
 }
 
-tl::expected<std::vector<Sample>, std::vector<harness::Problem>> read_samples(const std::vector<InputSpec>& inputs) {
+std::expected<std::vector<Sample>, std::vector<harness::Problem>> read_samples(const std::vector<InputSpec>& inputs) {
   std::vector<harness::Problem> problems;
   std::vector<OriginalSample> originals;
   for (const InputSpec& input : inputs) {
-    tl::expected<OriginalSample, harness::Problem> original = read_original_sample(input);
+    std::expected<OriginalSample, harness::Problem> original = read_original_sample(input);
     if (original)
       originals.push_back(std::move(*original));
     else
@@ -119,7 +119,7 @@ tl::expected<std::vector<Sample>, std::vector<harness::Problem>> read_samples(co
     if (const auto checked = check_repetition(original, *repetition); !checked) problems.push_back(checked.error());
     samples.emplace_back(std::make_shared<const OriginalSample>(std::move(original)), repetition);
   }
-  if (!problems.empty()) return tl::unexpected(std::move(problems));
+  if (!problems.empty()) return std::unexpected(std::move(problems));
   return samples;
 }
 
@@ -240,7 +240,7 @@ void Sample::describe(harness::InputCheck& check) const {
   const OriginalSample& sample = *original_;
   const InputSpec& input = sample.input;
   const auto remark = [&](std::string message, std::string hint) {
-    return sample_problem(input, 0, std::move(message), std::move(hint)).value();
+    return sample_problem(input, 0, std::move(message), std::move(hint)).error();
   };
   const std::string header =
       sample.header.empty() ? "" : " (" + escape::excerpt(fmt::to_string(fmt::join(sample.header, ", ")), 200) + ")";
@@ -256,7 +256,7 @@ void Sample::describe(harness::InputCheck& check) const {
         sample_problem(input, first->line,
                        fmt::format("key: '{}' is null or empty in {} of {} records, which are sent without a key",
                                    input.key, std::ranges::count_if(sample.records, lacks_key), sample.records.size()))
-            .value());
+            .error());
   for (harness::Problem& doubt : doubts_about(sample)) check.warnings.push_back(std::move(doubt));
   for (const OriginalRecord& each : sample.records) {
     const FieldPlace* const id = changing_id(each);
@@ -269,14 +269,14 @@ void Sample::describe(harness::InputCheck& check) const {
   }
 }
 
-tl::expected<Sample, harness::Problem> read_sample(const InputSpec& input) {
+std::expected<Sample, harness::Problem> read_sample(const InputSpec& input) {
   const auto samples = read_samples({input});
-  if (!samples) return tl::unexpected(samples.error().front());
+  if (!samples) return std::unexpected(samples.error().front());
   return samples->front();
 }
 
 Result<std::vector<Sample>> read_input(const ApplicationSpec& spec) {
-  return read_samples(spec.inputs).map_error([](const std::vector<harness::Problem>& problems) {
+  return read_samples(spec.inputs).transform_error([](const std::vector<harness::Problem>& problems) {
     return Error{ErrorCode::kInvalid, fmt::format("{}: {}", problems.front().file, problems.front().message)};
   });
 }
@@ -300,7 +300,7 @@ std::vector<harness::Problem> record_sample_formats(ApplicationSpec& spec) {
     if (!text || input.format != "auto") continue;
     input.format = detect_sample_format(input, text->bytes);
     if (input.format != "lines") continue;
-    tl::expected<OriginalSample, harness::Problem> sample = read_original_sample(input);
+    std::expected<OriginalSample, harness::Problem> sample = read_original_sample(input);
     if (!sample) continue;
     sample->input.format = "auto";  // the user has not confirmed the lines
     for (harness::Problem& doubt : doubts_about(*sample)) warnings.push_back(std::move(doubt));

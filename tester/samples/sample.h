@@ -39,7 +39,7 @@ class Sample {
 };
 
 /// One input by itself. A problem has the file and the line of the record.
-tl::expected<Sample, harness::Problem> read_sample(const InputSpec& input);
+std::expected<Sample, harness::Problem> read_sample(const InputSpec& input);
 /// Of all inputs, in their order. They repeat alike, so that equal ids and times in two topics still join.
 Result<std::vector<Sample>> read_input(const ApplicationSpec& spec);
 /// The problems of all inputs, or else their descriptions.

@@ -5,10 +5,10 @@
 
 namespace wavetank::tester {
 
-tl::expected<SampleAvro, harness::Problem> SampleAvro::read(const InputSpec& input) {
+std::expected<SampleAvro, harness::Problem> SampleAvro::read(const InputSpec& input) {
   auto registry = read_registry(input.registry_schemas);
   const auto schemas = read_schemas({.inputs = {input}});
-  if (!registry || !schemas) return tl::unexpected(registry ? schemas.error() : registry.error());
+  if (!registry || !schemas) return std::unexpected(registry ? schemas.error() : registry.error());
   SampleAvro avro;
   avro.registry_ = std::move(*registry);
   for (const TopicSchema& schema : *schemas) {
@@ -29,7 +29,7 @@ void SampleAvro::choose_decimal_notation(const std::vector<SavedRecord>& records
 
 Result<void> SampleAvro::encode(std::string& value) const {
   if (own_id_ == 0 || has_control_bytes(value)) return {};
-  return topic_schema_->encode(value, notation_).map([&](const std::string& datum) {
+  return topic_schema_->encode(value, notation_).transform([&](const std::string& datum) {
     value = '\0';
     for (const int shift : {24, 16, 8, 0}) value += static_cast<char>(own_id_ >> shift);
     value += datum;

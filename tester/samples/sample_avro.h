@@ -13,7 +13,7 @@ namespace wavetank::tester {
 
 class SampleAvro {
  public:
-  static tl::expected<SampleAvro, harness::Problem> read(const InputSpec& input);
+  static std::expected<SampleAvro, harness::Problem> read(const InputSpec& input);
 
   /// Finds out how the file writes decimals, which a single value may not show. Precedes encode().
   void choose_decimal_notation(const std::vector<SavedRecord>& records);

@@ -154,7 +154,7 @@ std::vector<harness::Problem> doubts_about(const OriginalSample& sample) {
   std::vector<harness::Problem> warnings;
   for (const MaybeDoubt& doubt : {doubt_about_format(sample), doubt_about_partitions(sample)})
     if (doubt)
-      warnings.push_back(sample_problem(sample.input, doubt->line, "warning: " + doubt->message, doubt->hint).value());
+      warnings.push_back(sample_problem(sample.input, doubt->line, "warning: " + doubt->message, doubt->hint).error());
   return warnings;
 }
 

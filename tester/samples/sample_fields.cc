@@ -30,13 +30,13 @@ class SampleFieldFinder {
     return avro_.find(key, input_.unique, true).value_or(avro_.find(key, "", true).value_or(id_in_key(key)));
   }
 
-  tl::expected<OriginalRecord, harness::Problem> find(SavedRecord saved) const {
+  std::expected<OriginalRecord, harness::Problem> find(SavedRecord saved) const {
     OriginalRecord original{std::move(saved)};
     InputRecord& record = original.record;
     record.topic = input_.name;
     // A tombstone has no fields.
     if (const Found found = record.value ? find_in_value(*record.value, original) : Found(); !found)
-      return tl::unexpected(found.error());
+      return std::unexpected(found.error());
     if (const Result<void> complete = check_request_fields(input_, record.value.value_or("")); !complete)
       return sample_problem(input_, original.line, complete.error().message, complete.error().hint);
     if (input_.unique == kUniqueKey && !record.key)
@@ -50,7 +50,7 @@ class SampleFieldFinder {
   }
 
  private:
-  using Found = tl::expected<void, harness::Problem>;
+  using Found = std::expected<void, harness::Problem>;
 
   std::optional<FieldPlace> find_field(const std::string& value, const std::string& field) const {
     return avro_.decode(value) ? avro_.find(value, field) : file_.find(value, field);
@@ -148,11 +148,11 @@ void complete_tombstones(std::vector<OriginalRecord>& records, const SampleField
   }
 }
 
-tl::expected<OriginalSample, harness::Problem> with_records_of(const SampleText& text, OriginalSample sample) {
+std::expected<OriginalSample, harness::Problem> with_records_of(const SampleText& text, OriginalSample sample) {
   const InputSpec& input = sample.input;
-  tl::expected<SampleFile, harness::Problem> file =
+  std::expected<SampleFile, harness::Problem> file =
       split_sample(input, text.bytes, sample.format, text.partial ? input.records + 1 : SIZE_MAX);
-  if (!file) return tl::unexpected(file.error());
+  if (!file) return std::unexpected(file.error());
   // The last record of a partial text may be cut.
   if (text.partial) file->records.pop_back();
   if (file->records.empty())
@@ -161,16 +161,16 @@ tl::expected<OriginalSample, harness::Problem> with_records_of(const SampleText&
   sample.header = file->header;
   sample.separator = file->separator;
   sample.records.reserve(file->records.size());
-  tl::expected<SampleAvro, harness::Problem> avro = SampleAvro::read(input);
-  if (!avro) return tl::unexpected(avro.error());
+  std::expected<SampleAvro, harness::Problem> avro = SampleAvro::read(input);
+  if (!avro) return std::unexpected(avro.error());
   avro->choose_decimal_notation(file->records);
   const SampleFieldFinder finder(input, *file, *avro);
   for (SavedRecord& saved : file->records) {
     // Records that are not sent count only for the number of partitions.
     const bool sent = input.records == 0 || sample.records.size() < input.records;
     const int32_t partition = saved.record.partition;
-    tl::expected<OriginalRecord, harness::Problem> record = finder.find(std::move(saved));
-    if (!record && sent) return tl::unexpected(record.error());
+    std::expected<OriginalRecord, harness::Problem> record = finder.find(std::move(saved));
+    if (!record && sent) return std::unexpected(record.error());
     sample.records.push_back(record ? std::move(*record) : OriginalRecord{{{.partition = partition}}});
   }
   complete_tombstones(sample.records, finder);
@@ -182,10 +182,10 @@ tl::expected<OriginalSample, harness::Problem> with_records_of(const SampleText&
   return sample;
 }
 
-tl::expected<OriginalSample, harness::Problem> sample_in(const SampleText& text, const InputSpec& input) {
+std::expected<OriginalSample, harness::Problem> sample_in(const SampleText& text, const InputSpec& input) {
   if (input.format != "auto") return with_records_of(text, {input, input.format, input.format});
   const std::string detected = detect_sample_format(input, text.bytes);
-  tl::expected<OriginalSample, harness::Problem> sample =
+  std::expected<OriginalSample, harness::Problem> sample =
       with_records_of(text, {input, default_sample_format(text.bytes), detected});
   const bool usable =
       sample && sample->records.front().record.value != "{" && sample->records.front().record.value != "[";
@@ -195,12 +195,12 @@ tl::expected<OriginalSample, harness::Problem> sample_in(const SampleText& text,
 
 }  // namespace
 
-tl::expected<OriginalSample, harness::Problem> read_original_sample(const InputSpec& input) try {
+std::expected<OriginalSample, harness::Problem> read_original_sample(const InputSpec& input) try {
   std::optional<harness::Problem> earlier;
   for (size_t enough = input.records == 0 ? SIZE_MAX : kSmallSampleBytes;; enough *= 2) {
-    const tl::expected<SampleText, harness::Problem> text = read_sample_text(input, enough);
-    if (!text) return tl::unexpected(text.error());
-    tl::expected<OriginalSample, harness::Problem> sample = sample_in(*text, input);
+    const std::expected<SampleText, harness::Problem> text = read_sample_text(input, enough);
+    if (!text) return std::unexpected(text.error());
+    std::expected<OriginalSample, harness::Problem> sample = sample_in(*text, input);
     // A problem that more text does not change is not caused by the cut.
     if (!text->partial || (sample ? sample->records.size() == input.records : earlier == sample.error())) return sample;
     if (!sample) earlier = sample.error();

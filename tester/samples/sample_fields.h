@@ -35,6 +35,6 @@ struct OriginalSample {
 };
 
 /// An input without a `format` is read as lines wherever that works, so that a stored scenario keeps its input.
-tl::expected<OriginalSample, harness::Problem> read_original_sample(const InputSpec& input);
+std::expected<OriginalSample, harness::Problem> read_original_sample(const InputSpec& input);
 
 }  // namespace wavetank::tester

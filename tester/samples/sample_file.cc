@@ -20,7 +20,7 @@
 namespace wavetank::tester {
 namespace {
 
-using SavedRecords = tl::expected<std::vector<SavedRecord>, harness::Problem>;
+using SavedRecords = std::expected<std::vector<SavedRecord>, harness::Problem>;
 
 constexpr const char* kSendLinesHint = "to send each line as it is, set `format: lines` or pass --input-format lines";
 
@@ -28,7 +28,7 @@ Result<SampleText> read_text_stream(records::StreamPointer stream, size_t enough
   records::Buffer buffer(std::move(stream));
   SampleText text;
   for (; !buffer.complete() && text.bytes.size() <= enough; buffer.consume(buffer.data().size())) {
-    if (const Result<void> filled = buffer.fill(); !filled) return tl::unexpected(filled.error());
+    if (const Result<void> filled = buffer.fill(); !filled) return std::unexpected(filled.error());
     if (text.bytes.size() + buffer.data().size() > limits::kEventPipeBytes)
       return records::invalid("the file is larger than 1 GiB, which is the limit",
                               "set `records`, so that only its beginning is read");
@@ -308,9 +308,9 @@ char separator_of_values(const std::vector<SavedRecord>& records) {
 
 }  // namespace
 
-tl::unexpected<harness::Problem> sample_problem(const InputSpec& input, int line, std::string message,
-                                                std::string hint) {
-  return tl::unexpected(
+std::unexpected<harness::Problem> sample_problem(const InputSpec& input, int line, std::string message,
+                                                 std::string hint) {
+  return std::unexpected(
       harness::Problem{.file = input.file, .line = line, .message = std::move(message), .hint = std::move(hint)});
 }
 
@@ -332,7 +332,7 @@ bool SampleFile::has_empty(std::string_view value, const std::string& field) con
   return number != 0 && !has_control_bytes(value) && has_empty_cell(value, separator, number - 1);
 }
 
-tl::expected<SampleText, harness::Problem> read_sample_text(const InputSpec& input, size_t enough) {
+std::expected<SampleText, harness::Problem> read_sample_text(const InputSpec& input, size_t enough) {
   if (std::error_code error; !std::filesystem::is_regular_file(input.file, error))
     return sample_problem(input, 0, "cannot read the file: " + (error ? error.message() : "it is a folder or a pipe"));
   std::vector<std::string> detected;
@@ -385,8 +385,8 @@ std::string_view describe_sample_format(std::string_view format) {
                                : "lines";
 }
 
-tl::expected<SampleFile, harness::Problem> split_sample(const InputSpec& input, std::string_view text,
-                                                        std::string_view format, size_t most) {
+std::expected<SampleFile, harness::Problem> split_sample(const InputSpec& input, std::string_view text,
+                                                         std::string_view format, size_t most) {
   SampleFile file;
   const bool names_fields = !input.unique.empty() || !input.key.empty() || !input.event_time.empty();
   SavedRecords records;
@@ -400,7 +400,7 @@ tl::expected<SampleFile, harness::Problem> split_sample(const InputSpec& input, 
     records = records_of_console(input, text, most);
   else
     records = records_of_dump(input, without_status_lines(text), format == "kcat", most);
-  if (!records) return tl::unexpected(records.error());
+  if (!records) return std::unexpected(records.error());
   if (records->empty()) return sample_problem(input, 0, "the file has no records");
   file.records = std::move(*records);
   if (format != "csv" && names_fields) file.separator = separator_of_values(file.records);

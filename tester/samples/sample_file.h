@@ -41,7 +41,7 @@ struct SampleText {
 };
 
 /// Stops soon after `enough` bytes.
-tl::expected<SampleText, harness::Problem> read_sample_text(const InputSpec& input, size_t enough = SIZE_MAX);
+std::expected<SampleText, harness::Problem> read_sample_text(const InputSpec& input, size_t enough = SIZE_MAX);
 
 /// The value of `format` that fits `text`.
 std::string detect_sample_format(const InputSpec& input, std::string_view text);
@@ -51,10 +51,10 @@ std::string default_sample_format(std::string_view text);
 std::string_view describe_sample_format(std::string_view format);
 
 /// Splits `text` into at least one record, and at most `most`. A problem has the file and the line.
-tl::expected<SampleFile, harness::Problem> split_sample(const InputSpec& input, std::string_view text,
-                                                        std::string_view format, size_t most = SIZE_MAX);
+std::expected<SampleFile, harness::Problem> split_sample(const InputSpec& input, std::string_view text,
+                                                         std::string_view format, size_t most = SIZE_MAX);
 
-tl::unexpected<harness::Problem> sample_problem(const InputSpec& input, int line, std::string message,
-                                                std::string hint = {});
+std::unexpected<harness::Problem> sample_problem(const InputSpec& input, int line, std::string message,
+                                                 std::string hint = {});
 
 }  // namespace wavetank::tester

@@ -23,8 +23,8 @@ void for_each_schema(Spec& spec, const Visit& visit) {
 }
 
 /// Fails unless each file is a valid .avsc file or a registry's saved response.
-tl::expected<std::vector<TopicSchema>, harness::Problem> read_schemas(const ApplicationSpec& spec);
+std::expected<std::vector<TopicSchema>, harness::Problem> read_schemas(const ApplicationSpec& spec);
 /// A registry with the schemas in the file that a service names as `schemas`; an empty one for "".
-tl::expected<SchemaRegistry, harness::Problem> read_registry(const std::string& path);
+std::expected<SchemaRegistry, harness::Problem> read_registry(const std::string& path);
 
 }  // namespace wavetank::tester

@@ -10,9 +10,9 @@ namespace wavetank::tester {
 
 Result<TrialBoard> TrialBoard::create() {
   Result<Spool> file = Spool::create();
-  if (!file) return tl::unexpected(file.error());
+  if (!file) return std::unexpected(file.error());
   Result<std::shared_ptr<Shared>> shared = make_shared_value<Shared>();
-  if (!shared) return tl::unexpected(shared.error());
+  if (!shared) return std::unexpected(shared.error());
   TrialBoard board;
   board.reports_ = std::move(*file);
   board.shared_ = std::move(*shared);

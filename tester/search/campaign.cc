@@ -268,7 +268,7 @@ Result<Bytes> in_campaign(const SearchContext& context, ClusterShape shape, uint
   const Setup setup = experiment->setup();
   const Result<std::string> folder =
       options.keep.empty() ? std::string() : create_new_folder(options.keep, made.scenario.name + "-search");
-  if (!folder) return tl::unexpected(folder.error());
+  if (!folder) return std::unexpected(folder.error());
   WorldOrder order = world_order(*experiment, setup, seed, options);
   order.sandbox.folder = *folder;
   if (shape.own_brokers) order.plain_broker.clear();
@@ -277,7 +277,7 @@ Result<Bytes> in_campaign(const SearchContext& context, ClusterShape shape, uint
     Campaign campaign(context, made, *experiment, world);
     return work(campaign);
   });
-  return done.map_error([&](const Error& error) { return RunSecrets(*experiment).hidden(error); });
+  return done.transform_error([&](const Error& error) { return RunSecrets(*experiment).hidden(error); });
 }
 
 }  // namespace

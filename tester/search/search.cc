@@ -44,9 +44,9 @@ FaultSet faults_of_search(const SearchSubject& subject, const SearchSettings& se
 /// `settings` must outlive it.
 Result<SearchContext> open_search(const SearchSubject& subject, const SearchSettings& settings, FaultSet set) {
   Result<TrialBoard> board = TrialBoard::create();
-  if (!board) return tl::unexpected(board.error());
+  if (!board) return std::unexpected(board.error());
   Result<Spool> spool = Spool::create();
-  if (!spool) return tl::unexpected(spool.error());
+  if (!spool) return std::unexpected(spool.error());
   RealOptions options = settings.options;
   options.parallel_runs = most_runs(subject, settings);
   Agenda agenda(std::move(set), subject.profile, settings.seed + settings.shard);
@@ -69,7 +69,7 @@ Result<std::vector<harness::SearchedFault>> search_outages(SearchContext& standa
     if (number++ % settings.shards == settings.shard - 1 && !is_done) trials.push_back(std::move(trial));
   }
   Result<SearchContext> outages = open_search(standard.subject, settings, {std::move(trials)});
-  if (!outages) return tl::unexpected(outages.error());
+  if (!outages) return std::unexpected(outages.error());
   outages->refusals = standard.refusals;
   outages->has_told_refusal = standard.has_told_refusal;
   if (settings.max_fail > 0 && outages->agenda.standard_count() > 0)
@@ -140,7 +140,7 @@ Result<SearchResult> search_for_failure(const SearchSubject& given, SearchSettin
   settings.options.combinations &= !settings.quick;
   const FaultSet whole = faults_of_search(subject, settings);
   Result<SearchContext> context = open_search(subject, settings, shard_of(whole, settings.shard, settings.shards));
-  if (!context) return tl::unexpected(context.error());
+  if (!context) return std::unexpected(context.error());
   SearchResult& result = context->result;
   settings.report_progress(
       fmt::format("Searching. {} {} set has {}{}.", settings.shards > 1 ? "This shard of the" : "The",
@@ -151,7 +151,7 @@ Result<SearchResult> search_for_failure(const SearchSubject& given, SearchSettin
     outages = search_in_virtual_time(*context, settings);
   else
     search_in_wall_time(*context);
-  if (!outages) return tl::unexpected(outages.error());
+  if (!outages) return std::unexpected(outages.error());
   harness::RealSearch& summary = result.summary;
   const harness::RealSearch tried = context->agenda.summary();
   summary.scenario = subject.scenario.name;

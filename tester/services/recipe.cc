@@ -118,10 +118,10 @@ void check_recipe(const Recipe& recipe, const harness::Node& root, harness::Sect
   require(are_maven_coordinates(recipe.maven_exclusions, 2), "maven_exclusions", "write each item as GROUP:ARTIFACT");
 }
 
-tl::expected<Recipe, std::vector<harness::Problem>> parse_recipe(const std::string& path, const std::string& text) {
+std::expected<Recipe, std::vector<harness::Problem>> parse_recipe(const std::string& path, const std::string& text) {
   const harness::Sources sources{{harness::parse_document(path, text)}};
   const harness::Document& document = sources.files.front();
-  if (!document.problems.empty()) return tl::unexpected(document.problems);
+  if (!document.problems.empty()) return std::unexpected(document.problems);
   Recipe recipe{std::filesystem::path(path).stem()};
   harness::SectionReader reader(sources, {});
   reader.read(recipe_options(), document.root, {1, 1}, &recipe, [&](const harness::Node::Entry& map) {
@@ -133,7 +133,7 @@ tl::expected<Recipe, std::vector<harness::Problem>> parse_recipe(const std::stri
     return true;
   });
   if (reader.reported() == 0) check_recipe(recipe, document.root, reader);
-  if (reader.reported() != 0) return tl::unexpected(std::move(reader.problems()));
+  if (reader.reported() != 0) return std::unexpected(std::move(reader.problems()));
   return recipe;
 }
 
@@ -141,9 +141,9 @@ tl::expected<Recipe, std::vector<harness::Problem>> parse_recipe(const std::stri
 
 bool names_recipe_file(const std::string& use) { return mentions_any(use, {"/", "."}); }
 
-tl::expected<Recipe, std::vector<harness::Problem>> read_recipe(const std::string& use, const std::string& directory) {
+std::expected<Recipe, std::vector<harness::Problem>> read_recipe(const std::string& use, const std::string& directory) {
   const auto refuse = [](std::string message, std::string hint) {
-    return tl::unexpected(std::vector<harness::Problem>{{.message = std::move(message), .hint = std::move(hint)}});
+    return std::unexpected(std::vector<harness::Problem>{{.message = std::move(message), .hint = std::move(hint)}});
   };
   if (names_recipe_file(use)) {
     const std::string path = (std::filesystem::path(directory) / use).lexically_normal();

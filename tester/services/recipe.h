@@ -56,6 +56,6 @@ std::map<std::string, std::string> built_in_recipes();
 /// Whether the value of `use` is a path, and not the name of a built-in recipe.
 bool names_recipe_file(const std::string& use);
 /// `use` names a built-in recipe, or a file relative to `directory`. A problem has no `file` if no text was found.
-tl::expected<Recipe, std::vector<harness::Problem>> read_recipe(const std::string& use, const std::string& directory);
+std::expected<Recipe, std::vector<harness::Problem>> read_recipe(const std::string& use, const std::string& directory);
 
 }  // namespace wavetank::tester

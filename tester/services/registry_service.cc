@@ -69,7 +69,7 @@ class RegistryService final : public Output {
                                    [&fetched](Fetched result) { fetched = std::move(result); });
     });
     while (!fetched) machines_.step();
-    return fetched->map([](const records::RegisteredSchema& schema) -> Schema {
+    return fetched->transform([](const records::RegisteredSchema& schema) -> Schema {
       return schema.type == "AVRO" ? records::AvroSchema::parse(schema.texts).value_or(nullptr) : nullptr;
     });
   }

@@ -231,7 +231,7 @@ class UnlistedTables final : public Output {
   /// too.
   Result<StoredKeys> read_keys(int attempts) {
     const TableRows lines = read("", attempts);
-    if (!lines) return tl::unexpected(lines.error());
+    if (!lines) return std::unexpected(lines.error());
     std::map<std::string, long double> lifetimes;
     for (const std::string& line : *lines)
       if (const size_t space = line.find(' '); space != std::string::npos)
@@ -239,7 +239,7 @@ class UnlistedTables final : public Output {
     StoredKeys keys;
     if (lifetimes.empty()) return keys;
     const TableRows rows = read("*", attempts);
-    if (!rows) return tl::unexpected(rows.error());
+    if (!rows) return std::unexpected(rows.error());
     for (const std::string& row : *rows) {
       const nlohmann::json fields = nlohmann::json::parse(row, nullptr, /*allow_exceptions=*/false);
       if (!fields.is_object()) return records::invalid("a row is no JSON object in UTF-8");

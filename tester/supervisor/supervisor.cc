@@ -25,15 +25,15 @@ Supervision supervise([[maybe_unused]] const std::function<int()>& harness, [[ma
     const int status = run_traced(kernel.emplace(options), harness, {install_filter, handle_call});
     outcome = Outcome{status, kernel->timeline.now() - Time{}, kernel->steps.finish()};
   } catch (const Refusal& refusal) {
-    outcome = tl::unexpected(Failure{{ErrorCode::kInvalid, refusal.what()}, refusal.reason});
+    outcome = std::unexpected(Failure{{ErrorCode::kInvalid, refusal.what()}, refusal.reason});
   } catch (const Uncontrollable& error) {
-    outcome = tl::unexpected(Failure{{ErrorCode::kInvalid, error.what()}});
+    outcome = std::unexpected(Failure{{ErrorCode::kInvalid, error.what()}});
   }
   if (!kernel || !kernel->is_branch) return outcome;
   if (options.take_branch) options.take_branch(outcome);
   end_branch(*kernel);
 #else
-  return tl::unexpected(Failure{{ErrorCode::kInvalid, "virtual time needs an x86-64 processor"}});
+  return std::unexpected(Failure{{ErrorCode::kInvalid, "virtual time needs an x86-64 processor"}});
 #endif
 }
 

@@ -27,7 +27,7 @@ struct RunError : Error {
 
 /// Converting it to a Result drops the breakdown.
 template <class T>
-using OrRunError = tl::expected<T, RunError>;
+using OrRunError = std::expected<T, RunError>;
 
 struct AbandonedRun : std::runtime_error {
   explicit AbandonedRun(RunError reason) : std::runtime_error(reason.message), error(std::move(reason)) {}
@@ -46,7 +46,7 @@ OrRunError<std::invoke_result_t<Work>> unless_abandoned(const Work& work) {
   try {
     return work();
   } catch (const AbandonedRun& abandoned) {
-    return tl::unexpected(abandoned.error);
+    return std::unexpected(abandoned.error);
   } catch (const std::exception& exception) {
     return make_error(ErrorCode::kInvalid, exception.what());
   }

@@ -101,7 +101,7 @@ void fuzz_record(std::string_view text) {
   const Result<tester::Record> record = tester::parse_record(text);
   if (!record) return;
   const std::string written = tester::record_text(*record);
-  CHECK(tester::parse_record(written).map(tester::record_text).value_or("") == written,
+  CHECK(tester::parse_record(written).transform(tester::record_text).value_or("") == written,
         "a record changes when it is read again");
   (void)tester::Activity::replay(*record);
   (void)tester::steps_of(*record);

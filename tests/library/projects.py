@@ -55,7 +55,7 @@ def check_headers(prefix: Path) -> None:
     for framework, code in FRAMEWORKS.items():
         if framework == "catch2/catch.hpp" and not Path("/usr/include", framework).exists():
             framework = "catch2/catch_test_macros.hpp"  # Catch2 3
-        run("c++", "-std=c++20", "-fsyntax-only", "-Werror", "-DGLOG_USE_GLOG_EXPORT", f"-I{prefix}/include",
+        run("c++", "-std=c++23", "-fsyntax-only", "-Werror", "-DGLOG_USE_GLOG_EXPORT", f"-I{prefix}/include",
             "-xc++", "-", stdin=f"#include <{framework}>\n{includes}{code}\n")
 
 
@@ -149,7 +149,7 @@ def check_git(url: str, commit: str, folder: Path) -> None:
     """The parent has targets with the names of Wavetank's modules, and must not build the program or its systems."""
     for name in EXAMPLES:
         shutil.copytree(ROOT / "examples" / name, folder / name, ignore=shutil.ignore_patterns("build"))
-    (folder / "CMakeLists.txt").write_text("""cmake_minimum_required(VERSION 3.25)
+    (folder / "CMakeLists.txt").write_text("""cmake_minimum_required(VERSION 4.4)
 project(parent LANGUAGES CXX)
 enable_testing()
 foreach(name env io sim faults scenarios reports cli engine main commit where benches planted)

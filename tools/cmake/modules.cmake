@@ -3,7 +3,7 @@
 # --- The library: all that another project links. It must not use a module of the program. ---------------------------
 
 # The installed package looks for the same packages.
-set(wavetank_packages fmt tl-expected yaml-cpp nlohmann_json pugixml OpenSSL SQLite3 muparser simdjson ZLIB Iconv)
+set(wavetank_packages fmt yaml-cpp nlohmann_json pugixml OpenSSL SQLite3 muparser simdjson ZLIB Iconv)
 foreach(package ${wavetank_packages})
   find_package(${package} REQUIRED)
 endforeach()
@@ -33,7 +33,7 @@ wavetank_module(harness harness WITHOUT harness/search BUSY harness/run/world/*.
 wavetank_module(harness_search harness/search USES harness LINK rapidcheck HEADERS_OF harness)
 wavetank_module(results reports/results BUSY reports/results/verify/timeline.cc USES env faults)
 wavetank_module(reports reports WITHOUT reports/results APART reports/page/assets.cc USES harness results
-                LINK nlohmann_json::nlohmann_json pugixml SQLite::SQLite3 OpenSSL::Crypto HEADERS_OF harness)
+                LINK nlohmann_json::nlohmann_json pugixml SQLite3::SQLite3 OpenSSL::Crypto HEADERS_OF harness)
 wavetank_module(cli cli/common APART cli/common/build.cc USES harness_search reports
                 LINK nlohmann_json::nlohmann_json HEADERS_OF harness)
 include(tools/cmake/page_assets.cmake)
@@ -42,7 +42,7 @@ include(tools/cmake/version.cmake)
 # Everything that includes a public header gets these requirements through env.
 target_include_directories(${wavetank_prefix}env PUBLIC $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}/include>
                                                         $<INSTALL_INTERFACE:${CMAKE_INSTALL_INCLUDEDIR}>)
-target_compile_features(${wavetank_prefix}env PUBLIC cxx_std_20)
+target_compile_features(${wavetank_prefix}env PUBLIC cxx_std_23)
 target_compile_options(${wavetank_prefix}env PUBLIC "$<$<COMPILE_LANGUAGE:C,CXX>:${wavetank_determinism_options}>")
 # With link-time optimisation, g++ 12 can lose the key of a map whose operator<=> takes values, as Duration's does.
 # Other builds go without the flag, because clang-tidy refuses it.
@@ -51,7 +51,7 @@ foreach(property ${wavetank_lto_properties})
   target_compile_options(${wavetank_prefix}env PUBLIC
     "$<$<AND:$<COMPILE_LANG_AND_ID:CXX,GNU>,$<BOOL:$<TARGET_PROPERTY:${property}>>>:-fno-ipa-modref>")
 endforeach()
-target_link_libraries(${wavetank_prefix}env PUBLIC fmt::fmt Boost::headers tl::expected)
+target_link_libraries(${wavetank_prefix}env PUBLIC fmt::fmt Boost::headers)
 
 set(wavetank_library_modules cli history)
 add_library(wavetank_library INTERFACE)
@@ -78,7 +78,7 @@ wavetank_module(io_records base/io/records WITHOUT base/io/records/text
                 BUSY base/io/records/cells.cc base/io/records/*_dump.cc base/io/records/json_tree.cc
                      base/io/records/json_splitter.cc base/io/records/avro_schema.cc base/io/records/numbers.cc
                 USES io_config
-                LINK $<LINK_ONLY:simdjson::simdjson> rdkafka avro SQLite::SQLite3 OpenSSL::Crypto Threads::Threads
+                LINK $<LINK_ONLY:simdjson::simdjson> rdkafka avro SQLite3::SQLite3 OpenSSL::Crypto Threads::Threads
                      ${CMAKE_DL_LIBS})
 # Both libraries are loaded at run time.
 target_include_directories(${wavetank_prefix}io_records SYSTEM PRIVATE ${CURL_INCLUDE_DIRS} ${WAVETANK_LIBPQ_HEADERS})
@@ -117,9 +117,6 @@ wavetank_module(barrier_checks engine/barrier/checks
 wavetank_module(systems engine/*/checks engine/registry
                 WITHOUT ${checks} engine/barrier engine/kafka engine/registry/import
                 USES barrier_checks history HEADERS_OF pipeline)
-# g++ 12 takes the members of each system's static Traits for uninitialised, on the path on which an allocation throws.
-set_property(TARGET ${wavetank_prefix}systems ${wavetank_prefix}barrier_checks APPEND
-             PROPERTY COMPILE_OPTIONS $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
 wavetank_module(import engine/*/import APART engine/barrier/import/job_manager.cc USES systems
                 LINK nlohmann_json::nlohmann_json ${CMAKE_DL_LIBS} HEADERS_OF pipeline)
 target_include_directories(${wavetank_prefix}import SYSTEM PRIVATE ${CURL_INCLUDE_DIRS})  # loaded at run time

@@ -9,7 +9,7 @@ add_custom_target(
   COMMENT "Looking up the commit"
   VERBATIM)
 add_library(${wavetank_prefix}commit STATIC ${PROJECT_BINARY_DIR}/commit.cc)
-target_compile_features(${wavetank_prefix}commit PRIVATE cxx_std_20)
+target_compile_features(${wavetank_prefix}commit PRIVATE cxx_std_23)
 set_target_properties(${wavetank_prefix}commit PROPERTIES EXPORT_NAME commit)
 add_dependencies(${wavetank_prefix}commit ${wavetank_prefix}look_up_commit)
 target_link_libraries(${wavetank_prefix}cli PRIVATE ${wavetank_prefix}commit)

@@ -73,9 +73,9 @@ Result<FlinkWorkload> workload_of_manifest(const TextFile& file, const std::vect
                                            const Selection& selection) {
   for (const Resource& resource : resources)
     if (is_among(resource.kind(), "ConfigMap FlinkSessionJob"))
-      if (const Result<void> known = check_api_version(resource); !known) return tl::unexpected(known.error());
+      if (const Result<void> known = check_api_version(resource); !known) return std::unexpected(known.error());
   Result<Pods> pods = read_pods(resources, {}, selection, kFlinkWorkers);
-  if (!pods) return tl::unexpected(pods.error());
+  if (!pods) return std::unexpected(pods.error());
   if (const auto job = std::ranges::find(resources, "FlinkSessionJob", &Resource::kind);
       job != resources.end() && pods->kind.empty())
     return file.error(job->root.line,
@@ -83,7 +83,7 @@ Result<FlinkWorkload> workload_of_manifest(const TextFile& file, const std::vect
                                   "that FlinkDeployment to this file",
                                   escape::excerpt(job->at("spec.deploymentName").text)));
   if (pods->kind == "Compose")
-    if (const Result<void> read = add_mounted_configuration(file, *pods); !read) return tl::unexpected(read.error());
+    if (const Result<void> read = add_mounted_configuration(file, *pods); !read) return std::unexpected(read.error());
   if (pods->kind == "SparkApplication" || (pods->kind.empty() && pods->embedded.empty()))
     return file.error(0,
                       "expected a FlinkDeployment, a Deployment, a StatefulSet, a ConfigMap with a file, or Compose "
@@ -96,9 +96,9 @@ Result<FlinkWorkload> workload_of_manifest(const TextFile& file, const std::vect
 
 Result<FlinkWorkload> workload_of_configuration(const TextFile& file) {
   const Result<bool> known = recognises_flink_options(file);
-  if (!known) return tl::unexpected(known.error());
+  if (!known) return std::unexpected(known.error());
   if (*known) return FlinkWorkload{.settings = resolved_flink_options({file}, {})};
-  if (const Result<void> rendered = refuse_helm_values(file); !rendered) return tl::unexpected(rendered.error());
+  if (const Result<void> rendered = refuse_helm_values(file); !rendered) return std::unexpected(rendered.error());
   return file.error(0, "this is no configuration of Flink; expected config.yaml, flink-conf.yaml or a deployment");
 }
 
@@ -120,7 +120,7 @@ class FlinkApplicationReader {
     add_unread_settings(workload_.findings);
     if (workload_.pods.kind == "FlinkDeployment") {
       if (const Result<void> read = read_operator_resource(resource_of(workload_.pods)); !read)
-        return tl::unexpected(read.error());
+        return std::unexpected(read.error());
     } else if (!workload_.pods.kind.empty()) {
       read_standalone_cluster();
     }
@@ -392,17 +392,17 @@ bool describes_image(const std::string& variable) {
 
 Result<FlinkApplication> read_flink_application(const std::string& path, const Selection& selection) {
   const Result<TextFile> file = read_text_file(path);
-  if (!file) return tl::unexpected(file.error());
+  if (!file) return std::unexpected(file.error());
   const auto says_nothing = [](const std::string& line) { return stripped(line).empty() || stripped(line)[0] == '#'; };
   if (std::ranges::all_of(lines_of(file->text), says_nothing))
     return FlinkApplicationReader(FlinkWorkload(), {}).read();
   const Result<std::vector<Resource>> resources = resources_in({*file});
-  if (is_manifest(*file) && !resources) return tl::unexpected(resources.error());
+  if (is_manifest(*file) && !resources) return std::unexpected(resources.error());
   const Result<FlinkWorkload> workload =
       is_manifest(*file) ? workload_of_manifest(*file, *resources, selection) : workload_of_configuration(*file);
-  if (!workload) return tl::unexpected(workload.error());
+  if (!workload) return std::unexpected(workload.error());
   if (is_manifest(*file)) return FlinkApplicationReader(*workload, *resources).read();
-  return FlinkApplicationReader(*workload, {}).read().map([&](FlinkApplication application) {
+  return FlinkApplicationReader(*workload, {}).read().transform([&](FlinkApplication application) {
     // A flink-conf.yaml need not be YAML, and has no lists.
     for (const Resource& document : resources.value_or(std::vector<Resource>()))
       restore_list_options(document.root, document.file, "", application.options);

@@ -47,7 +47,7 @@ Result<std::vector<Property>> parse_flink_options(const TextFile& file) {
     const Result<Node> root = parse_yaml(document);
     const std::vector<Property> options =
         root ? flattened(*root, document) : parse_flat_options(document, file.base.ends_with("flink-conf.yaml"));
-    if (!root && options.empty()) return tl::unexpected(root.error());
+    if (!root && options.empty()) return std::unexpected(root.error());
     all.insert(all.end(), options.begin(), options.end());
   }
   return all;
@@ -56,7 +56,7 @@ Result<std::vector<Property>> parse_flink_options(const TextFile& file) {
 }  // namespace
 
 Result<bool> recognises_flink_options(const TextFile& file) {
-  return parse_flink_options(file).map([](const std::vector<Property>& all) {
+  return parse_flink_options(file).transform([](const std::vector<Property>& all) {
     // Helm values can have sections named `jobmanager` and `taskmanager` too.
     const auto is_helm_value = [](const Property& option) {
       return mentions_any(option.key, {"flinkConfiguration", "flinkVersion", "replicaCount", "image.pullPolicy"}) ||

@@ -137,7 +137,7 @@ Result<Pods> read_pods(const std::vector<Resource>& all, const Properties& varia
                                   left[1].place, left[0].place));
   Pods& pods = left.front();
   if (const Result<void> known = check_workload_versions(all, offered, pods); !known)
-    return tl::unexpected(known.error());
+    return std::unexpected(known.error());
   if (workload_names(offered).size() > 1)
     pods.findings.not_simulated(fmt::format("the workloads other than '{}'", escape::excerpt(pods.name)));
   add_job_manager_files(offered, pods);

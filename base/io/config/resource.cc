@@ -52,7 +52,7 @@ Result<std::vector<Resource>> resources_in(const std::vector<TextFile>& manifest
   for (const TextFile& file : manifests)
     for (TextFile& document : split_documents(file, "---")) {
       Result<Node> root = parse_yaml(document);
-      if (!root) return tl::unexpected(root.error());
+      if (!root) return std::unexpected(root.error());
       document.text.clear();
       for (const Node& item : field_at(*root, "items").items) all.push_back({document, item});
       all.push_back({document, std::move(*root)});

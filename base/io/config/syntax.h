@@ -19,7 +19,7 @@ struct TextFile {
   bool embedded = false;  ///< in a manifest
 
   std::string place(int line) const { return name + ":" + std::to_string(lines_before + line); }
-  tl::unexpected<Error> error(int line, const std::string& message) const {
+  std::unexpected<Error> error(int line, const std::string& message) const {
     return make_error(ErrorCode::kInvalid, (line > 0 ? place(line) : name) + ": " + message);
   }
 };

@@ -319,7 +319,7 @@ std::string encode_avro_long(int64_t number) {
 
 Result<std::unique_ptr<AvroSchema>> AvroSchema::parse(const std::vector<std::string>& texts) {
   auto schema = std::make_unique<LibrarySchema>();
-  if (const Result<void> parsed = schema->parse(texts); !parsed) return tl::unexpected(parsed.error());
+  if (const Result<void> parsed = schema->parse(texts); !parsed) return std::unexpected(parsed.error());
   return schema;
 }
 

@@ -216,7 +216,7 @@ Result<std::string_view> PlainNumbers::rewrite(std::string_view text) {
   const std::optional<Number> number = parse_number(text);
   if (!number || std::ranges::all_of(text, is_digit)) return text;
   const Result<Decimal> value = column_.resolve(*number, text);
-  if (!value) return tl::unexpected(value.error());
+  if (!value) return std::unexpected(value.error());
   // parse_number() drops the digits after the 30th.
   constexpr int kKeptDigits = 30;
   if (std::ranges::count_if(text, is_digit) > kKeptDigits) {

@@ -67,7 +67,7 @@ class ConsoleDump final : public Messages {
     while (true) {
       record = {.line = text_.line};
       const Result<std::string_view> lines = next_record();
-      if (!lines) return tl::unexpected(lines.error());
+      if (!lines) return std::unexpected(lines.error());
       if (lines->empty()) return false;
       std::string_view text = lines->substr(0, lines->find_last_not_of("\r\n") + 1);
       if (text.starts_with(kByteOrderMark)) text.remove_prefix(kByteOrderMark.size());
@@ -95,7 +95,7 @@ class ConsoleDump final : public Messages {
         text_.consume(record.size(), lines);
         return record;
       }
-      if (const Result<void> more = text_.read_more(); !more) return tl::unexpected(more.error());
+      if (const Result<void> more = text_.read_more(); !more) return std::unexpected(more.error());
     }
   }
 

@@ -14,7 +14,7 @@ void Control::fail(const Error& error) {
 
 Result<void> Control::status() const {
   const std::lock_guard lock(mutex_);
-  if (error_) return tl::unexpected(*error_);
+  if (error_) return std::unexpected(*error_);
   return {};
 }
 

@@ -39,6 +39,6 @@ class Control {
   std::optional<Error> error_;
 };
 
-inline tl::unexpected<Error> cancelled() { return make_error(ErrorCode::kInputOutput, "interrupted"); }
+inline std::unexpected<Error> cancelled() { return make_error(ErrorCode::kInputOutput, "interrupted"); }
 
 }  // namespace wavetank::records

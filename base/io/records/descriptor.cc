@@ -20,7 +20,7 @@ namespace {
 constexpr int kPollMilliseconds = 50;
 constexpr int kPipeBytes = 1 << 20;
 
-tl::unexpected<Error> unreadable() { return invalid(fmt::format("cannot read the file: {}", std::strerror(errno))); }
+std::unexpected<Error> unreadable() { return invalid(fmt::format("cannot read the file: {}", std::strerror(errno))); }
 
 class PathStream final : public ByteStream {
  public:
@@ -37,15 +37,15 @@ class PathStream final : public ByteStream {
   Control& control_;
 };
 
-tl::unexpected<Error> temporary_failure(const std::string& directory) {
+std::unexpected<Error> temporary_failure(const std::string& directory) {
   const bool full = errno == ENOSPC || errno == EDQUOT || errno == EFBIG;
   const std::string cause = std::strerror(errno);
   if (!full)
     return invalid(fmt::format("cannot write temporary data in {}: {}", directory, cause),
                    "pass a writable directory as --temp-dir");
-  return tl::unexpected(Error{ErrorCode::kFull,
-                              fmt::format("the disk is full: no room for temporary data in {} ({})", directory, cause),
-                              "pass another --temp-dir, raise --memory, or split the work with --shard"});
+  return std::unexpected(Error{ErrorCode::kFull,
+                               fmt::format("the disk is full: no room for temporary data in {} ({})", directory, cause),
+                               "pass another --temp-dir, raise --memory, or split the work with --shard"});
 }
 
 }  // namespace
@@ -113,10 +113,10 @@ Result<io::Descriptor> temporary_copy(ByteStream& stream, const std::string& dir
   std::vector<char> block(kPipeBytes);
   for (uint64_t size = 0; file;) {
     const Result<size_t> count = stream.read(block);
-    if (!count) return tl::unexpected(count.error());
+    if (!count) return std::unexpected(count.error());
     if (*count == 0) break;
     if (const Result<void> written = write_temporary(*file, {block.data(), *count}, size, directory); !written)
-      return tl::unexpected(written.error());
+      return std::unexpected(written.error());
     size += *count;
   }
   return file;

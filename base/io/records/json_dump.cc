@@ -42,7 +42,7 @@ class JsonDump final : public Messages {
     while (true) {
       record = {.line = text_.line};
       const auto line = text_.next_line();
-      if (!line) return tl::unexpected(line.error());
+      if (!line) return std::unexpected(line.error());
       if (!*line) return false;
       const std::string_view json = strip(**line);
       if (json.empty() || (json.front() != '{' && is_tool_message(json))) continue;
@@ -65,7 +65,7 @@ class JsonDump final : public Messages {
   Result<bool> read_pretty(KafkaRecord& record) {
     for (joined_ = "{"; joined_.size() <= limits::kEventLineBytes;) {
       const auto line = text_.next_line();
-      if (!line) return tl::unexpected(line.error());
+      if (!line) return std::unexpected(line.error());
       joined_ += line->value_or("");
       if (*line && !(*line)->starts_with('}')) continue;
       parse_joined(record);

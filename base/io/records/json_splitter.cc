@@ -40,7 +40,7 @@ class JsonSplitter final : public LineStream {
       }
       if (buffer_.complete()) return malformed("the file ends there, so it is truncated");
       if (data.size() > limits::kEventLineBytes) return record_too_long();
-      if (const Result<void> filled = buffer_.fill(); !filled) return tl::unexpected(filled.error());
+      if (const Result<void> filled = buffer_.fill(); !filled) return std::unexpected(filled.error());
     }
   }
 
@@ -57,7 +57,7 @@ class JsonSplitter final : public LineStream {
     return 1;
   }
 
-  tl::unexpected<Error> malformed(std::string_view problem) const {
+  std::unexpected<Error> malformed(std::string_view problem) const {
     return invalid(fmt::format("invalid JSON after {} complete objects: {}", records_, problem));
   }
 

@@ -116,14 +116,14 @@ class Client {
            last_error_.find("might require") == std::string::npos;
   }
 
-  tl::unexpected<Error> failure(const std::string& what, std::string_view cause) const {
+  std::unexpected<Error> failure(const std::string& what, std::string_view cause) const {
     const std::lock_guard lock(mutex_);
     return invalid(properties_.scrubbed(fmt::format("{}: {}", what, last_error_.empty() ? cause : last_error_)),
                    "check the address and the broker's advertised.listeners; TLS and SASL need --kafka-config");
   }
 
   /// The error for a request that has got `error` for the last time.
-  tl::unexpected<Error> gave_up(const std::string& what, rd_kafka_resp_err_t error) const {
+  std::unexpected<Error> gave_up(const std::string& what, rd_kafka_resp_err_t error) const {
     if (error < RD_KAFKA_RESP_ERR_UNKNOWN) return failure(what, rd_kafka_err2str(error));
     return invalid(
         fmt::format("{}: {}", what, rd_kafka_err2str(error)),
@@ -134,7 +134,7 @@ class Client {
   Result<void> read_properties(const std::string& path) {
     if (path.empty()) return {};
     const Result<std::string> text = read_settings_file("--kafka-config", path);
-    if (!text) return tl::unexpected(text.error());
+    if (!text) return std::unexpected(text.error());
     Result<KafkaProperties> parsed = parse_kafka_properties(*text);
     if (!parsed)
       return invalid(fmt::format("--kafka-config {}: {}", path, parsed.error().message), parsed.error().hint);
@@ -208,7 +208,7 @@ class TopicReader final : public Messages {
     if (!topic_) return invalid("the topic's name is not valid");
     Deadline deadline(options_.timeout);
     const Result<int> count = count_partitions(client_, topic_, deadline, control_);
-    if (!count) return tl::unexpected(count.error());
+    if (!count) return std::unexpected(count.error());
     partitions_.resize(unfinished_ = static_cast<size_t>(*count));
     if (Result<void> found = find_offsets(RD_KAFKA_OFFSET_BEGINNING, &Partition::begin); !found) return found;
     // With read_committed, the end is the last stable offset.
@@ -276,7 +276,7 @@ class TopicReader final : public Messages {
         return client_.gave_up("cannot get the offsets from the leaders of the partitions", error);
       // The leader may have changed.
       if (const Result<int> count = count_partitions(client_, topic_, deadline, control_); !count)
-        return tl::unexpected(count.error());
+        return std::unexpected(count.error());
     }
   }
 
@@ -364,7 +364,7 @@ Result<KafkaAddress> parse_kafka_address(std::string_view location) {
 Result<std::unique_ptr<Messages>> open_topic(const KafkaAddress& address, const KafkaOptions& options,
                                              Control& control) {
   auto reader = std::make_unique<TopicReader>(address, options, control);
-  if (const Result<void> opened = reader->open(); !opened) return tl::unexpected(opened.error());
+  if (const Result<void> opened = reader->open(); !opened) return std::unexpected(opened.error());
   return reader;
 }
 
@@ -377,11 +377,11 @@ Result<GroupOffsets> fetch_group_offsets(const KafkaAddress& address, const Kafk
   for (Deadline deadline(options.timeout);;) {
     Client client;
     if (const Result<void> connected = client.connect(address, options, true); !connected)
-      return tl::unexpected(connected.error());
+      return std::unexpected(connected.error());
     const Topic topic(rd_kafka_topic_new(client.get(), address.topic.c_str(), nullptr));
     if (!topic) return invalid("the topic's name is not valid");
     const Result<int> count = count_partitions(client, topic, deadline, control);
-    if (!count) return tl::unexpected(count.error());
+    if (!count) return std::unexpected(count.error());
     const Handle<rd_kafka_ListConsumerGroupOffsets_t, rd_kafka_ListConsumerGroupOffsets_destroy> request(
         rd_kafka_ListConsumerGroupOffsets_new(options.group.c_str(), all_partitions(address.topic, *count).get()));
     GroupOffsets offsets;

@@ -106,8 +106,9 @@ std::string KafkaProperties::scrubbed(std::string text) const {
 
 Result<KafkaProperties> parse_kafka_properties(std::string_view text) {
   Result<Settings> settings = parse_lines(text);
-  if (!settings) return tl::unexpected(settings.error());
-  if (const Result<void> translated = translate_java(*settings); !translated) return tl::unexpected(translated.error());
+  if (!settings) return std::unexpected(settings.error());
+  if (const Result<void> translated = translate_java(*settings); !translated)
+    return std::unexpected(translated.error());
   KafkaProperties properties;
   for (const auto& [name, value] : *settings) {
     // An error about a file must still name it.

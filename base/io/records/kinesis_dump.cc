@@ -44,7 +44,7 @@ class KinesisDump final : public Messages {
   Result<bool> next(KafkaRecord& record) override {
     while (at_ == end_) {
       const auto line = text_.next_line();
-      if (!line) return tl::unexpected(line.error());
+      if (!line) return std::unexpected(line.error());
       if (!*line) return false;
       const std::string_view json = strip(**line);
       if (json.empty()) continue;

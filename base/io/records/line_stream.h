@@ -12,7 +12,7 @@ class LineStream : public ByteStream {
   Result<size_t> read(std::span<char> out) final {
     while (!ended_ && text_.size() < out.size()) {
       const Result<bool> more = append_line(text_);
-      if (!more) return tl::unexpected(more.error());
+      if (!more) return std::unexpected(more.error());
       ended_ = !*more;
     }
     const size_t count = text_.copy(out.data(), out.size());

@@ -59,7 +59,7 @@ class PostgresRows final : public LineStream {
         pq_.PQclear);
     if (pq_.PQresultStatus(begun.get()) != PGRES_COMMAND_OK) return failure(begun.get());
     const Result<std::string> rows = with_plain_types(select_statement(query_.query));
-    if (!rows) return tl::unexpected(rows.error());
+    if (!rows) return std::unexpected(rows.error());
     // This call takes only one statement, so the query cannot end the transaction.
     const std::string sql = fmt::format("SELECT row_to_json(wavetank_row) FROM ({}\n) wavetank_row", *rows);
     if (pq_.PQsendQueryParams(connection_.get(), sql.c_str(), 0, nullptr, nullptr, nullptr, nullptr, 0) == 0 ||
@@ -115,7 +115,7 @@ class PostgresRows final : public LineStream {
     }
   }
 
-  tl::unexpected<Error> failure(const PGresult* reply) const {
+  std::unexpected<Error> failure(const PGresult* reply) const {
     const char* const primary = pq_.PQresultErrorField(reply, PG_DIAG_MESSAGE_PRIMARY);
     const char* const state = pq_.PQresultErrorField(reply, PG_DIAG_SQLSTATE);
     if (query_.redact && state != nullptr)
@@ -152,14 +152,14 @@ class PostgresRows final : public LineStream {
 
 Result<StreamPointer> query_postgres(const DatabaseQuery& query, Control& control) {
   if (const Result<void> checked = secrets::check_user_info(query.location); !checked)
-    return tl::unexpected(checked.error());
+    return std::unexpected(checked.error());
   if (query.query.empty())
     return invalid("a database needs " + query.option, "pass a SELECT statement, or the name of a table");
   static const Libpq pq;
   if (!pq.library.problem().empty())
     return invalid("reading PostgreSQL needs libpq: " + pq.library.problem(), "install it (Debian: libpq5)");
   auto rows = std::make_unique<PostgresRows>(pq, query, control);
-  if (const Result<void> opened = rows->open(); !opened) return tl::unexpected(opened.error());
+  if (const Result<void> opened = rows->open(); !opened) return std::unexpected(opened.error());
   return rows;
 }
 

@@ -51,7 +51,7 @@ class RegistryClient {
     if (!fetched_.insert(path).second) return {};
     std::string body;
     const Result<long> status = get(path, body);
-    if (!status) return tl::unexpected(status.error());
+    if (!status) return std::unexpected(status.error());
     if (*status == 404 && fetched_.size() == 1 && body.find("40403") != std::string::npos) return {};
     if (*status == 401 || *status == 403)
       return failure(path, fmt::format("access denied (status {})", *status), "write https://USER:PASSWORD@HOST");
@@ -104,7 +104,7 @@ class RegistryClient {
     }
   }
 
-  tl::unexpected<Error> failure(const std::string& path, const std::string& problem, std::string hint) const {
+  std::unexpected<Error> failure(const std::string& path, const std::string& problem, std::string hint) const {
     return invalid(
         fmt::format("--schema-registry {}: {}: {}", secrets::without_password(options_.schema_registry), path, problem),
         std::move(hint));
@@ -126,7 +126,7 @@ Result<RegisteredSchema> fetch_schema(uint32_t id, const KafkaOptions& options, 
                    "install it (Debian: libcurl4), or pass --avro-schema");
   RegisteredSchema schema;
   const Result<void> fetched = RegistryClient(curl, options, control).fetch(fmt::format("/schemas/ids/{}", id), schema);
-  if (!fetched) return tl::unexpected(fetched.error());
+  if (!fetched) return std::unexpected(fetched.error());
   return schema;
 }
 

@@ -57,7 +57,7 @@ class SqliteRows final : public LineStream {
     return "pass a SELECT statement, or one of the tables: " + escape::excerpt(names, 400);
   }
 
-  tl::unexpected<Error> failure() const {
+  std::unexpected<Error> failure() const {
     const int code = sqlite3_errcode(database_.get());
     return invalid(fmt::format("SQLite: {}", query_.redact ? sqlite3_errstr(code) : sqlite3_errmsg(database_.get())));
   }
@@ -113,7 +113,7 @@ std::string sqlite_file(const std::string& location) {
 
 Result<StreamPointer> query_sqlite(const DatabaseQuery& query, Control& control) {
   auto rows = std::make_unique<SqliteRows>(query, control);
-  if (const Result<void> opened = rows->open(); !opened) return tl::unexpected(opened.error());
+  if (const Result<void> opened = rows->open(); !opened) return std::unexpected(opened.error());
   return rows;
 }
 

@@ -14,7 +14,7 @@ void Answers::add(const std::string& path, const config::Json& response) {
 
 Result<void> Answers::add(const std::string& path, std::string_view text, const std::string& place) {
   const Result<config::Json> response = config::Json::parse(text, place);
-  if (!response) return tl::unexpected(response.error());
+  if (!response) return std::unexpected(response.error());
   add(path, *response);
   return {};
 }
@@ -33,7 +33,7 @@ config::Json Answers::find(std::string_view path) const {
   return found.empty() ? config::Json() : found.front();
 }
 
-tl::unexpected<Error> response_too_large(const std::string& place) {
+std::unexpected<Error> response_too_large(const std::string& place) {
   return make_error(ErrorCode::kInvalid, fmt::format("{}: the response is larger than {} MB", place,
                                                      limits::kRestResponseBytes / limits::kMiB));
 }

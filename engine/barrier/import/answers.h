@@ -54,6 +54,6 @@ bool holds_answers(const std::string& path);
 Result<void> save_answers(const Answers& answers, const std::string& folder);
 
 /// The error for a response that exceeds limits::kRestResponseBytes.
-tl::unexpected<Error> response_too_large(const std::string& place);
+std::unexpected<Error> response_too_large(const std::string& place);
 
 }  // namespace wavetank::imports

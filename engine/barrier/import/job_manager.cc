@@ -26,12 +26,12 @@ class Collector {
       : client_(client), options_(options), answers_(client.base(), client.credentials()) {}
 
   Result<Answers> collect() {
-    if (auto identified = identify_server(); !identified) return tl::unexpected(identified.error());
+    if (auto identified = identify_server(); !identified) return std::unexpected(identified.error());
     const Result<std::string> id = select_job();
-    if (!id) return tl::unexpected(id.error());
+    if (!id) return std::unexpected(id.error());
     job_ = "/jobs/" + percent_encoded(*id);
-    if (auto watched = watch(); !watched) return tl::unexpected(watched.error());
-    if (auto asked = ask_about_job(); !asked) return tl::unexpected(asked.error());
+    if (auto watched = watch(); !watched) return std::unexpected(watched.error());
+    if (auto asked = ask_about_job(); !asked) return std::unexpected(asked.error());
     return std::move(answers_);
   }
 
@@ -43,14 +43,14 @@ class Collector {
   /// The response, or null if there is none. The error that a job without checkpoints returns counts as a response.
   Result<config::Json> fetch(const std::string& path) {
     const Result<Reply> reply = client_.get(path);
-    if (!reply) return tl::unexpected(reply.error());
+    if (!reply) return std::unexpected(reply.error());
     Result<config::Json> response = config::Json::parse(reply->body, client_.base() + path);
     return reply->status == 200 || (response && says_checkpointing_is_off(*response)) ? response : config::Json();
   }
 
   Result<void> ask(const std::string& path) {
     const Result<config::Json> response = fetch(path);
-    if (!response) return tl::unexpected(response.error());
+    if (!response) return std::unexpected(response.error());
     if (!response->is_null()) answers_.add(path, *response);
     return {};
   }
@@ -59,14 +59,14 @@ class Collector {
     report("connecting to " + client_.base());
     const std::string path = "/config";
     const Result<Reply> reply = client_.get(path);
-    if (!reply) return tl::unexpected(reply.error());
+    if (!reply) return std::unexpected(reply.error());
     const std::string url = client_.base() + path;
     if (reply->status == 401 || reply->status == 403)
       return make_error(ErrorCode::kInvalid, fmt::format("{}: access denied (status {}): {}", url, reply->status,
                                                          client_.explain_refusal()));
     const Result<config::Json> config = config::Json::parse(reply->body, url);
     const bool json = reply->body.starts_with('{') || reply->body.starts_with('[');
-    if (reply->status == 200 && json && !config) return tl::unexpected(config.error());
+    if (reply->status == 200 && json && !config) return std::unexpected(config.error());
     if (reply->status != 200 || !config || !config->has("flink-version"))
       return make_error(ErrorCode::kInvalid,
                         fmt::format("{} did not return a Flink version (status {}). Use the URL of the JobManager's "
@@ -79,7 +79,7 @@ class Collector {
   /// The overview is not stored, so that the saved responses contain the selected job alone.
   Result<std::string> select_job() {
     const Result<config::Json> overview = fetch("/jobs/overview");
-    if (!overview) return tl::unexpected(overview.error());
+    if (!overview) return std::unexpected(overview.error());
     Answers jobs(client_.base(), client_.credentials());
     jobs.add("/jobs/overview", *overview);
     return choose_job(jobs, options_.job);
@@ -95,7 +95,7 @@ class Collector {
   /// Keeps two responses that each directly follow a refresh. Any others would be stale by different amounts.
   Result<void> watch() {
     if (options_.watch == 0_s) {
-      if (const Result<config::Json> stale = fetch(job_); !stale) return tl::unexpected(stale.error());
+      if (const Result<config::Json> stale = fetch(job_); !stale) return std::unexpected(stale.error());
       std::this_thread::sleep_for(kMetricsFetch);
       return {};
     }
@@ -106,7 +106,7 @@ class Collector {
     std::string counters;
     for (bool begun = false; std::chrono::steady_clock::now() < end; std::this_thread::sleep_for(kPoll)) {
       const Result<config::Json> job = fetch(job_);
-      if (!job) return tl::unexpected(job.error());
+      if (!job) return std::unexpected(job.error());
       const std::string now = counters_of(*job);
       if (now != counters && begun) (first.is_null() ? first : last) = *job;
       counters = now;
@@ -150,7 +150,7 @@ class Collector {
   /// Flink shortens and alters operator names in metric names, so they are taken from its list of metrics.
   Result<void> ask_operator_metrics(const std::string& metrics) {
     const Result<config::Json> available = fetch(metrics);
-    if (!available) return tl::unexpected(available.error());
+    if (!available) return std::unexpected(available.error());
     for (const config::Json& metric : available->items())
       if (const std::string id = metric["id"].text(); is_source_meter(id) || is_sink_counter(id))
         if (auto asked = ask(metrics + "?get=" + percent_encoded(id)); !asked) return asked;
@@ -167,11 +167,11 @@ class Collector {
 
 Result<Answers> ask_job_manager(const std::string& url, const JobManagerOptions& given) {
   const Result<Address> address = parse_address(url);
-  if (!address) return tl::unexpected(address.error());
+  if (!address) return std::unexpected(address.error());
   JobManagerOptions options = given;
   const std::vector<std::string> ids = flink_ids_in(address->fragment);
   if (options.job.empty() && !ids.empty()) options.job = ids.front();
-  if (const Result<void> loaded = load_http_library(); !loaded) return tl::unexpected(loaded.error());
+  if (const Result<void> loaded = load_http_library(); !loaded) return std::unexpected(loaded.error());
   RestClient client(*address, options.timeout);
   return Collector(client, options).collect();
 }

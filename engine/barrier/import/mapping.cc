@@ -46,7 +46,7 @@ class Mapper {
 
   Result<Mapping> map() {
     Result<std::vector<SourceRate>> sources = choose_source_rates(job_, load_, choices_);
-    if (!sources) return tl::unexpected(sources.error());
+    if (!sources) return std::unexpected(sources.error());
     sources_ = std::move(*sources);
     rate_ = total_rate(sources_, &SourceRate::rate);
     rate_factor_ = rate_ / total_rate(sources_, &SourceRate::measured);
@@ -69,14 +69,14 @@ class Mapper {
 
     choose_from_files();
     const Result<harness::Scenario> draft = choices_.answered().and_then([&] { return build(); });
-    if (!draft) return tl::unexpected(draft.error());
+    if (!draft) return std::unexpected(draft.error());
     fit_costs(*draft);
     if (barrier::has_transactional_sink(pipeline::job_of(*draft)))
       choices_.guess("engine.transaction_timeout", format_option(pipeline::engine_of(*draft).transaction_timeout),
                      "Flink does not report the sink's transaction.timeout.ms");
     name_remaining_settings(job_, choices_);
     Result<harness::Scenario> scenario = build();
-    if (!scenario) return tl::unexpected(scenario.error());
+    if (!scenario) return std::unexpected(scenario.error());
     Mapping mapping{std::move(*scenario), graph_.vertices, choices_.all(), choices_.remarks(), {}, {}, restart};
     mapping.stated_engine = stated_engine(mapping.scenario);
     mapping.without_effect = choices_.ineffective_settings();

@@ -72,7 +72,7 @@ Result<config::Json> read_response_file(const fs::path& path) {
 
 Result<void> add_file(const fs::path& path, Answers& answers) {
   const Result<config::Json> content = read_response_file(path);
-  if (!content) return tl::unexpected(content.error());
+  if (!content) return std::unexpected(content.error());
   // An archive holds each response as a string of JSON.
   for (const config::Json& entry : (*content)["archive"].items()) {
     const std::string request = entry["path"].text();
@@ -136,7 +136,7 @@ Result<Answers> read_saved_answers(const std::string& path, const std::vector<st
   files.insert(files.end(), further.begin(), further.end());
   Answers answers(shown_path(path));
   for (const fs::path& file : files)
-    if (auto added = add_file(file, answers); !added) return tl::unexpected(added.error());
+    if (auto added = add_file(file, answers); !added) return std::unexpected(added.error());
   if (answers.all().empty())
     return make_error(ErrorCode::kNotFound,
                       fmt::format("'{}' contains neither responses of Flink's REST API nor a HistoryServer archive",

@@ -40,8 +40,8 @@ std::vector<SourceRate> named_sources(const FlinkJob& job) {
   return sources;
 }
 
-tl::unexpected<Error> ask_for_rates(const FlinkJob& job, const JobLoad& load, const std::vector<SourceRate*>& unknown,
-                                    bool several) {
+std::unexpected<Error> ask_for_rates(const FlinkJob& job, const JobLoad& load, const std::vector<SourceRate*>& unknown,
+                                     bool several) {
   std::string message;
   for (const SourceRate* source : unknown)
     message +=

@@ -52,7 +52,7 @@ class PlanMapper {
     if (lines_.empty() || lines_.size() > limits::kMapKeys)
       return file_.error(0, fmt::format("expected an optimised plan of 1 to {} operators", limits::kMapKeys));
     while (next_ < lines_.size())
-      if (const Result<PlanStream> tree = subtree(); !tree) return tl::unexpected(tree.error());
+      if (const Result<PlanStream> tree = subtree(); !tree) return std::unexpected(tree.error());
     return {};
   }
 

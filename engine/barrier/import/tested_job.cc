@@ -230,7 +230,7 @@ TestedStream read_tested_stream(const config::Json& stream) {
 
 Result<TestedJob> read_tested_job(std::string_view text, const std::string& place) {
   const Result<config::Json> parsed = config::Json::parse(text, place);
-  if (!parsed) return tl::unexpected(parsed.error());
+  if (!parsed) return std::unexpected(parsed.error());
   const config::Json& document = *parsed;
   const auto refuse = [&](const std::string& why) { return make_error(ErrorCode::kInvalid, place + ": " + why); };
   const config::Json described = document["job"];

@@ -145,7 +145,7 @@ Result<PythonValue> inspected_settings(const config::TextFile& file) {
   };
   for (const config::TextFile& object : config::json_objects_in(file, "")) {
     const Result<config::Node> root = config::parse_yaml(object);
-    if (!root) return tl::unexpected(root.error());
+    if (!root) return std::unexpected(root.error());
     if (root->entries.empty() || !mentions(root->entries.front().key, "@"))
       add_worker(*root, object);
     else
@@ -275,9 +275,9 @@ CeleryNaming naming_of(const PythonProgram& program, const PythonValue& object, 
 Result<void> read_python_settings(const std::vector<config::TextFile>& files, config::Properties& environment,
                                   RealInputs& inputs) {
   const Result<PythonProgram> program = read_python_program(files, environment);
-  if (!program) return tl::unexpected(program.error());
+  if (!program) return std::unexpected(program.error());
   const Result<PythonValue> object = configuration_object(*program, environment, inputs);
-  if (!object) return tl::unexpected(object.error());
+  if (!object) return std::unexpected(object.error());
   const std::optional<config::Property>& name_space = program->name_space;
   const bool known = name_space ? name_space->unknown.empty() : program->source.has_value();
   inputs.settings =
@@ -293,9 +293,9 @@ Result<void> read_python_settings(const std::vector<config::TextFile>& files, co
 }  // namespace
 
 Result<bool> recognises_celery_settings(const config::TextFile& file) {
-  if (is_inspection(file)) return inspected_settings(file).map(has_celery_names);
+  if (is_inspection(file)) return inspected_settings(file).transform(has_celery_names);
   config::Properties environment;
-  return read_python_program({file}, environment).map([&](const PythonProgram& program) {
+  return read_python_program({file}, environment).transform([&](const PythonProgram& program) {
     // A module may only import another, or hold its constants.
     return file.base.ends_with(".py") || program.creates_application || has_celery_names(program.changes) ||
            std::ranges::any_of(program.objects, [](const auto& each) { return has_celery_names(each.second); });
@@ -306,7 +306,7 @@ Result<void> resolve_celery_settings(const std::vector<config::TextFile>& files,
   if (const auto printed = std::ranges::find_if(files, is_inspection); printed != files.end()) {
     if (files.size() > 1)
       inputs.findings.remark("The other configuration files are not used: " + printed->name + " has their values.");
-    return inspected_settings(*printed).map(
+    return inspected_settings(*printed).transform(
         [&](const PythonValue& all) { inputs.settings = settings_in_any_namespace(all); });
   }
   if (inputs.pods.kind == "Compose")

@@ -15,9 +15,9 @@ bool describes_job(const config::TextFile& file, const Importer& importer) {
   return !importer.graph_marker.empty() && mentions(file.text, importer.graph_marker);
 }
 
-tl::unexpected<Error> unrecognised(const config::TextFile& file, const Importer& importer) {
+std::unexpected<Error> unrecognised(const config::TextFile& file, const Importer& importer) {
   if (const Result<void> rendered = config::refuse_helm_values(file); !rendered)
-    return tl::unexpected(rendered.error());
+    return std::unexpected(rendered.error());
   for (const Importer& other : importers())
     if (describes_job(file, other) || other.recognises(file).value_or(false))
       return file.error(0, fmt::format("this looks like a file for `wavetank import {}`", other.name));
@@ -27,7 +27,7 @@ tl::unexpected<Error> unrecognised(const config::TextFile& file, const Importer&
 Result<void> read_settings(const Importer& importer, std::vector<config::TextFile> files, RealInputs& inputs) {
   for (const config::TextFile& file : files)
     if (const Result<bool> known = importer.recognises(file); !known || !*known)
-      return known ? unrecognised(file, importer) : tl::unexpected(known.error());
+      return known ? unrecognised(file, importer) : std::unexpected(known.error());
   std::ranges::move(config::embedded_configuration(inputs.pods, importer.recognises, inputs.findings),
                     std::back_inserter(files));
   return importer.resolve(files, inputs);
@@ -47,13 +47,13 @@ bool accompanies_workload(const config::Resource& resource, const Importer& impo
 Result<void> read_manifests(const Importer& importer, const std::vector<config::TextFile>& manifests,
                             const config::Properties& variables, RealInputs& inputs) {
   const Result<std::vector<config::Resource>> resources = config::resources_in(manifests);
-  if (!resources) return tl::unexpected(resources.error());
+  if (!resources) return std::unexpected(resources.error());
   for (const config::Resource& resource : *resources)
     if (accompanies_workload(resource, importer))
       if (Result<void> known = config::check_api_version(resource); !known) return known;
   if (Result<void> read = read_strimzi(*resources, inputs.topics); !read) return read;
   Result<config::Pods> pods = config::read_pods(*resources, variables, inputs.selection, importer.workers);
-  if (!pods) return tl::unexpected(pods.error());
+  if (!pods) return std::unexpected(pods.error());
   if (!manifests.empty() && pods->kind.empty() && pods->embedded.empty() &&
       std::ranges::none_of(*resources, is_strimzi))
     return manifests.front().error(0,
@@ -114,7 +114,7 @@ Result<RealInputs> read_inputs(const Importer& importer, const std::vector<std::
   config::Properties variables;
   for (const std::string& path : paths) {
     Result<config::TextFile> file = config::read_text_file(path);
-    if (!file) return tl::unexpected(file.error());
+    if (!file) return std::unexpected(file.error());
     if (stripped(file->text).empty() && file->base != "__init__.py") return file->error(0, "the file is empty");
     if (is_environment_file(*file)) {
       read_environment_file(*file, variables);
@@ -137,7 +137,7 @@ Result<RealInputs> read_inputs(const Importer& importer, const std::vector<std::
   }
   return read_manifests(importer, manifests, variables, inputs)
       .and_then([&] { return read_settings(importer, std::move(configuration), inputs); })
-      .map([&] { return std::move(inputs); });
+      .transform([&] { return std::move(inputs); });
 }
 
 }  // namespace wavetank::imports

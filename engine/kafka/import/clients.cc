@@ -54,7 +54,7 @@ Result<ClientSettings> plain_settings(const std::vector<config::TextFile>& files
   std::vector<config::Properties> mounted;
   for (const config::TextFile& file : files) {
     const Result<std::vector<std::vector<config::Property>>> documents = configuration_documents(file);
-    if (!documents) return tl::unexpected(documents.error());
+    if (!documents) return std::unexpected(documents.error());
     std::vector<config::Properties> sections(1);
     for (const std::vector<config::Property>& document : *documents)
       for (const config::Property& property : document)
@@ -216,7 +216,7 @@ bool differ_in_effect(const ClientSettings& one, const ClientSettings& other, bo
 
 Result<bool> recognises_kafka_settings(const config::TextFile& file) {
   if (is_client_log(file) || is_actuator_response(file)) return true;
-  return configuration_documents(file).map([&](const std::vector<std::vector<config::Property>>& documents) {
+  return configuration_documents(file).transform([&](const std::vector<std::vector<config::Property>>& documents) {
     // A framework's file may only select a profile, or give a placeholder its value.
     return file.base.starts_with("application") || std::ranges::any_of(documents, [](const auto& document) {
              return std::ranges::any_of(document, concerns_kafka);
@@ -233,7 +233,7 @@ Result<void> resolve_kafka_settings(const std::vector<config::TextFile>& files, 
     return logs.front().error(0, fmt::format("the log has no \"{}Config values\"", streams ? "Streams" : "Consumer"));
   const ClientFramework framework = framework_of(written, inputs);
   Result<ClientSettings> settings = framework_settings(framework, written, inputs, streams);
-  if (!settings) return tl::unexpected(settings.error());
+  if (!settings) return std::unexpected(settings.error());
   if (!logs.empty()) {
     // The clients log every setting that they use, so the files only add what the framework applies itself.
     for (const char* name : {kConcurrency, kAckMode, kCommitStrategy, kAckAfterWrite})

@@ -43,7 +43,7 @@ Result<std::vector<std::vector<config::Property>>> configuration_documents(const
   }
   for (const config::TextFile& document : config::split_documents(file, "---")) {
     const Result<harness::Node> root = config::parse_yaml(document);
-    if (!root) return tl::unexpected(root.error());
+    if (!root) return std::unexpected(root.error());
     flatten_for_java(*root, {}, document, documents.emplace_back());
   }
   return documents;

@@ -171,7 +171,7 @@ Result<ClientSettings> quarkus_settings(const std::vector<config::TextFile>& fil
   std::set<std::string> offered;
   for (const config::TextFile& file : files) {
     const Result<std::vector<std::vector<config::Property>>> documents = configuration_documents(file);
-    if (!documents) return tl::unexpected(documents.error());
+    if (!documents) return std::unexpected(documents.error());
     const std::string profile = between(file.base, "application-", ".").value_or("");
     // The file of a profile wins over the others, whatever their order.
     std::vector<config::Property>& source =

@@ -62,7 +62,7 @@ void flatten_json(const config::Json& json, const config::Property& named, Sprin
 
 Result<std::vector<SpringSource>> actuator_sources(const config::TextFile& file) {
   const Result<config::Json> response = config::Json::parse(file.text, file.name);
-  if (!response) return tl::unexpected(response.error());
+  if (!response) return std::unexpected(response.error());
   std::vector<SpringSource> sources(1);
   for (const config::Json& source : (*response)["propertySources"].items()) {
     sources.push_back({.variables = source["name"].text() == "systemEnvironment"});
@@ -95,7 +95,7 @@ class SpringApplication {
 
   Result<void> add(const config::TextFile& file) {
     const Result<std::vector<std::vector<config::Property>>> documents = configuration_documents(file);
-    if (!documents) return tl::unexpected(documents.error());
+    if (!documents) return std::unexpected(documents.error());
     if (documents_.size() + documents->size() > kMostSpringDocuments)
       return file.error(0, fmt::format("the files have more than the limit of {} documents", kMostSpringDocuments));
     const std::string stem = file.base.substr(0, file.base.rfind('.'));
@@ -216,7 +216,7 @@ class SpringApplication {
       findings_.not_simulated("any application-PROFILE file that is not given");
   }
 
-  tl::unexpected<Error> question(const std::string& place) const {
+  std::unexpected<Error> question(const std::string& place) const {
     std::set<std::string> offered{"default"};
     for (const SpringDocument& document : documents_)
       for (const std::string& name : words_of(document.file_profile + " " + document.on_profile, " ,&|!()"))
@@ -264,7 +264,7 @@ bool is_actuator_response(const config::TextFile& file) {
 Result<ClientSettings> spring_settings(const std::vector<config::TextFile>& files, const RealInputs& inputs,
                                        bool streams) {
   if (const auto response = std::ranges::find_if(files, is_actuator_response); response != files.end())
-    return actuator_sources(*response).map([&](const std::vector<SpringSource>& sources) {
+    return actuator_sources(*response).transform([&](const std::vector<SpringSource>& sources) {
       ClientSettings settings = spring_clients(SpringEnvironment(sources), inputs.selection, streams);
       if (files.size() > 1)
         settings.findings.remark("The other configuration files are not used: " + response->name +
@@ -273,7 +273,7 @@ Result<ClientSettings> spring_settings(const std::vector<config::TextFile>& file
     });
   SpringApplication application(inputs, streams);
   for (const config::TextFile& file : files)
-    if (const Result<void> added = application.add(file); !added) return tl::unexpected(added.error());
+    if (const Result<void> added = application.add(file); !added) return std::unexpected(added.error());
   return application.settings();
 }
 

@@ -96,7 +96,7 @@ Result<harness::RealFiles> read_linked_files(std::string_view system, const harn
   if (scenario("cluster.replicas").empty()) limit_min_in_sync(choices);
   harness::RealFiles files{.not_simulated = choices.omissions(), .unresolved = choices.unresolved_settings()};
   Result<std::vector<harness::LinkedKey>> linked_keys = linked_keys_of(paths, *importer, *inputs, choices);
-  if (!linked_keys) return tl::unexpected(linked_keys.error());
+  if (!linked_keys) return std::unexpected(linked_keys.error());
   files.keys = std::move(*linked_keys);
   for (const config::IneffectiveSetting& setting : choices.ineffective_settings())
     if (setting.mistake) files.warnings.push_back("a linked setting has no effect: " + setting.text);
@@ -227,7 +227,7 @@ harness::RealSystems built_in_real_systems() { return {&translate_setting, &read
 
 Result<FileImport> import_files(const Importer& importer, const FileImportRequest& request) {
   Result<RealInputs> inputs = read_inputs(importer, request.paths, request.selection);
-  if (!inputs) return tl::unexpected(inputs.error());
+  if (!inputs) return std::unexpected(inputs.error());
   Choices choices(request.settings);
   if (request.tested != nullptr) choose_tested_version(*request.tested, *inputs, choices);
   Choices linked = request.link ? choices : Choices(request.settings);
@@ -239,7 +239,7 @@ Result<FileImport> import_files(const Importer& importer, const FileImportReques
   if (request.tested != nullptr)
     draft_tested_job(*request.tested, *inputs, choices, job);
   else if (const Result<void> drafted = importer.draft_job(*inputs, choices, job); !drafted)
-    return tl::unexpected(drafted.error());
+    return std::unexpected(drafted.error());
   if (const Result<void> done = choices.answered(); !done)
     return make_error(done.error().code,
                       fmt::format("{}{}{}{}", done.error().message, open_in_files ? "\n" : "",

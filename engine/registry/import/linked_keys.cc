@@ -178,7 +178,7 @@ Result<std::vector<LinkedKey>> linked_keys_of(const std::vector<std::string>& pa
   std::map<std::string, int> entries_at;
   for (const std::string& path : paths) {
     const Result<config::TextFile> file = config::read_text_file(path);
-    if (!file) return tl::unexpected(file.error());
+    if (!file) return std::unexpected(file.error());
     for (const FileEntry& entry : entries_of_file(*file, importer, inputs)) {
       all.push_back({entry, std::filesystem::path(path).lexically_normal().string(), file->place(entry.line),
                      category_of_entry(entry, importer.name)});

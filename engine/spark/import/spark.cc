@@ -372,7 +372,7 @@ Result<void> draft_spark_job(RealInputs& inputs, Choices& choices, JobDraft& job
     choices.not_simulated("the query (add its progress reports)");
   } else {
     const Result<std::vector<config::Json>> reports = progress_reports(inputs);
-    if (!reports) return tl::unexpected(reports.error());
+    if (!reports) return std::unexpected(reports.error());
     const Stream sources = draft_spark_sources(*reports, choices, job);
     const std::string name = job.add_sink("results", draft_spark_operators(reports->back(), sources, choices, job));
     const std::string sink = reports->back()["sink"]["description"].text();

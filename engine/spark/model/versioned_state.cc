@@ -38,7 +38,7 @@ VersionedState::VersionedState(const Application& application, uint32_t unit)
 
 Result<void> VersionedState::load(const FileInfo& file, const Bytes& contents) {
   const Result<std::vector<Bytes>> states = decode<std::vector<Bytes>>(contents);
-  if (!states) return tl::unexpected(states.error());
+  if (!states) return std::unexpected(states.error());
   version_ = file.id.version;
   if (file.id.kind == FileKind::kDelta) return chain_.restore_changes(*states, kAllKeys);
   snapshot_version_ = version_;

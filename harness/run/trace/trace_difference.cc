@@ -108,8 +108,8 @@ std::string tell_trace_line(std::string_view line) {
 Result<TraceDifference> compare_traces(const std::string& path_a, const std::string& path_b) {
   TraceReader a(path_a);
   TraceReader b(path_b);
-  if (const Result<void> opened = a.open(); !opened) return tl::unexpected(opened.error());
-  if (const Result<void> opened = b.open(); !opened) return tl::unexpected(opened.error());
+  if (const Result<void> opened = a.open(); !opened) return std::unexpected(opened.error());
+  if (const Result<void> opened = b.open(); !opened) return std::unexpected(opened.error());
   TraceDifference difference;
   std::deque<std::string> before;
   std::string line_a;

@@ -160,7 +160,7 @@ Result<Verification> merge(const std::vector<Verification>& shards) {
   Verification whole = shards.front();
   std::set<uint32_t> seen{whole.shard};
   for (const Verification& shard : std::span(shards).subspan(1)) {
-    if (const Result<void> same = check_same(whole, shard); !same) return tl::unexpected(same.error());
+    if (const Result<void> same = check_same(whole, shard); !same) return std::unexpected(same.error());
     if (!seen.insert(shard.shard).second)
       return make_error(ErrorCode::kInvalid,
                         fmt::format("the results of --shard {}/{} are given twice", shard.shard, shard.shards));

@@ -25,7 +25,7 @@ struct Outcome {
 struct Failure : Error {
   std::string refusal = {};  ///< why the run could not branch, as a clause; "": it has failed for another reason
 };
-using Supervision = tl::expected<Outcome, Failure>;
+using Supervision = std::expected<Outcome, Failure>;
 
 struct Options {
   uint64_t seed = 1;

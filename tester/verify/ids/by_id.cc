@@ -137,7 +137,7 @@ Result<OutputResult> join_sides(Side& input, Side& output, const JoinSettings& s
   std::atomic<size_t> next = 0;
   const auto join = [&] { return join_ids(input, output, next, settings); };
   OutputResult result;
-  return add_in_parallel(result, settings.control, join, join).map([&] { return std::move(result); });
+  return add_in_parallel(result, settings.control, join, join).transform([&] { return std::move(result); });
 }
 
 /// If records have changed, a second join finds the fields. A third one leaves out those that the pipeline may change
@@ -185,7 +185,7 @@ void add_new_names(const std::vector<std::string>& found, std::vector<std::strin
 }
 
 Result<void> add_first_names(Source& source, const std::vector<std::string>& id, std::vector<std::string>& names) {
-  return source.field_names(id).map([&](const std::vector<std::string>& found) { add_new_names(found, names); });
+  return source.field_names(id).transform([&](const std::vector<std::string>& found) { add_new_names(found, names); });
 }
 
 Result<void> check_types(const FieldChoice& fields, const Options& options) {
@@ -204,7 +204,7 @@ Result<Verification> judge_sides(Side& input, Side& output, const FieldChoice& k
   if ((options.from || options.until) && input.records() > 0 && input.timeline.timeline().buckets.empty())
     return records::invalid("--from and --until need the times of the input", "name the field with --time");
   if (const Result<void> typed = check_types(known, options); !typed && input.records() > 0 && output.records() > 0)
-    return tl::unexpected(typed.error());
+    return std::unexpected(typed.error());
   Verification verification{.method = Method::kId, .inputs = {input.source().summary()}};
   OutputResult result{.source = output.source().summary(),
                       .guarantee = options.guarantee.value_or(Guarantee::kExactlyOnce),
@@ -216,7 +216,7 @@ Result<Verification> judge_sides(Side& input, Side& output, const FieldChoice& k
   for (const ComparedField& field : input.fields()) result.compared.push_back(field.name);
   add(result, {.timeline = output.timeline.timeline()});
   const Result<OutputResult> joined = compare_sides(input, output, settings);
-  if (!joined) return tl::unexpected(joined.error());
+  if (!joined) return std::unexpected(joined.error());
   add(result, *joined);
 
   RetainedInput retained{verification.inputs.front().removed};
@@ -224,7 +224,7 @@ Result<Verification> judge_sides(Side& input, Side& output, const FieldChoice& k
   const Result<void> done = add_in_parallel(
       result, settings.control, [&] { return input_ranges(input); },
       [&] { return output_ranges(output, retained, options); });
-  if (!done) return tl::unexpected(done.error());
+  if (!done) return std::unexpected(done.error());
   add_header_doubt(input.source(), output.source(), result);
   input.hasher().spellings().report(output.hasher().spellings(), result.compared, result);
   add_form_remarks(input, output, joined->changed_fields, result);
@@ -243,7 +243,7 @@ Result<std::optional<Verification>> read_and_judge(FieldNames& names, bool may_r
   Source output_source(all_of_them(options.outputs), options, control);
   for (Source* source : {&input_source, &output_source}) source->keep_possible_headers();
   const Result<records::GroupOffsets> committed = take_snapshot({&input_source}, {&output_source}, options, control);
-  if (!committed) return tl::unexpected(committed.error());
+  if (!committed) return std::unexpected(committed.error());
   Result<void> done;
   if (options.discovers_fields())
     done = control.in_parallel([&] { return add_first_names(input_source, options.id, names.input); },
@@ -252,13 +252,13 @@ Result<std::optional<Verification>> read_and_judge(FieldNames& names, bool may_r
                                                         options.output_id.empty() ? options.id : options.output_id,
                                                         names.output);
                                });
-  if (!done) return tl::unexpected(done.error());
+  if (!done) return std::unexpected(done.error());
   const std::vector<ComparedField> fields = choose_fields(names, options).compared;
   SpillStore store(options, control);
   Side input(Side::Role::kInput, input_source, fields, store, options);
   Side output(Side::Role::kOutput, output_source, fields, store, options);
   done = control.in_parallel([&] { return input.read(*committed); }, [&] { return output.read({}); });
-  if (!done) return tl::unexpected(done.error());
+  if (!done) return std::unexpected(done.error());
 
   add_new_names(input_source.seen_fields(), names.input);
   add_new_names(output_source.seen_fields(), names.output);
@@ -266,7 +266,7 @@ Result<std::optional<Verification>> read_and_judge(FieldNames& names, bool may_r
   if (may_repeat && !missed_fields(fields, known).empty() && !input_source.has_pipe() && !output_source.has_pipe())
     return std::nullopt;
   Result<Verification> verification = judge_sides(input, output, known, {options, store.working_memory(), control, {}});
-  if (!verification) return tl::unexpected(verification.error());
+  if (!verification) return std::unexpected(verification.error());
   verification->spilled_bytes = store.spilled_bytes();
   return std::move(*verification);
 }
@@ -277,7 +277,7 @@ Result<Verification> verify_by_id(const Options& options, records::Control& cont
   FieldNames names;
   for (bool first = true;; first = false) {
     Result<std::optional<Verification>> verification = read_and_judge(names, first, options, control);
-    if (!verification) return tl::unexpected(verification.error());
+    if (!verification) return std::unexpected(verification.error());
     if (std::optional<Verification>& result = *verification) return std::move(*result);
     control.begin(records::Control::Phase::kReading, 0);
   }

@@ -51,7 +51,7 @@ Result<uint64_t> ContentHasher::hash_typed(size_t field, std::string_view text) 
     if (const std::string distant = records::distant_time(text, date_order_); !distant.empty())
       return records::hash_text(distant);
   if (fields_[field].type == ValueType::kTime)
-    return source_.time_in(first_ + field).map([](Time time) { return mix64(static_cast<uint64_t>(time.ns)); });
+    return source_.time_in(first_ + field).transform([](Time time) { return mix64(static_cast<uint64_t>(time.ns)); });
   if (!numbers_[field]) numbers_[field].emplace(source_.column_options());
   const Result<std::string_view> plain = numbers_[field]->rewrite(without_padding(text));
   if (!plain) return source_.error_in(first_ + field, plain.error());
@@ -150,7 +150,7 @@ Result<void> ContentHasher::hash(const SourceRecord& record, std::string_view id
   std::ranges::fill(words, record.deleted ? 0 : kNoValue);
   for (size_t field = 0; field < fields_.size() && !record.deleted; ++field) {
     const Result<uint64_t> word = word_of(field, record, id);
-    if (!word) return tl::unexpected(word.error());
+    if (!word) return std::unexpected(word.error());
     words[field] = *word;
   }
   return {};

@@ -64,7 +64,7 @@ Result<void> Side::read(const records::GroupOffsets& committed) {
   PendingInput pending(committed, source_);
   for (SourceRecord record;;) {
     const Result<bool> more = source_.next(record);
-    if (!more) return tl::unexpected(more.error());
+    if (!more) return std::unexpected(more.error());
     if (!*more) break;
     if (Result<void> added = add(record, pending); !added) return added;
   }
@@ -86,7 +86,7 @@ Result<void> Side::add(const SourceRecord& record, PendingInput& pending) {
   Time event_time = record.timestamp;
   if (has_time_field_ && !record.may_be_header) {
     const Result<Time> time = source_.time_in(record.fields.size() - 1);
-    if (!time) return tl::unexpected(time.error());
+    if (!time) return std::unexpected(time.error());
     event_time = *time;
     // Latency counts from a record's arrival, which Kafka's timestamp tells better than its event time.
     if (!input || entry.time == Time::never()) entry.time = *time;
@@ -108,7 +108,7 @@ Result<void> Side::add(const SourceRecord& record, PendingInput& pending) {
     if (Result<void> hashed = hasher_.hash(record, id, words_); !hashed) return hashed;
   if (ordered_) {
     const Result<Order> order = source_.order(record);
-    if (!order) return tl::unexpected(order.error());
+    if (!order) return std::unexpected(order.error());
     order_ = *order;
   }
   if (entry.time != Time::never() && input) ++timeline.at(entry.time).input;

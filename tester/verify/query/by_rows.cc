@@ -29,7 +29,7 @@ struct RowSources {
     for (const Dataset& dataset : options.inputs) all.push_back(&inputs.emplace_back(dataset, options, control));
     for (Source& input : inputs)
       if (!options.sql_file.empty()) input.prepare_rewind(Source::Copy::kTables);
-    return take_snapshot(all, {output.get()}, options, control).map([&](records::GroupOffsets offsets) {
+    return take_snapshot(all, {output.get()}, options, control).transform([&](records::GroupOffsets offsets) {
       committed = std::move(offsets);
     });
   }
@@ -45,7 +45,7 @@ Result<StagedInput> stage_input(const Source& source, InputReader& reader) {
     if (!part.columns.empty() || !records::is_parquet_file(part.address.location)) return reader.stage();
     paths.push_back(part.address.location);
   }
-  if (const Result<void> scanned = reader.scan(); !scanned) return tl::unexpected(scanned.error());
+  if (const Result<void> scanned = reader.scan(); !scanned) return std::unexpected(scanned.error());
   const std::string all = fmt::format("SELECT *, staged AS payload FROM {} staged", read_parquet(paths));
   return StagedInput{io::Descriptor(), all, all};
 }
@@ -77,10 +77,10 @@ void add_window_hints(OutputResult& result, const InputExtent& extent, const Opt
 Result<Verification> verify_by_query(const Options& options, records::Control& control) {
   const Result<std::string> sql =
       records::read_settings_file(options.wording->option({OptionId::kSql}), options.sql_file);
-  if (!sql) return tl::unexpected(sql.error());
+  if (!sql) return std::unexpected(sql.error());
   RowSources sources;
   if (const Result<void> ready = find_duckdb(options).and_then([&] { return sources.open(options, control); }); !ready)
-    return tl::unexpected(ready.error());
+    return std::unexpected(ready.error());
   Verification verification{.method = Method::kQuery};
   std::vector<StagedInput> staged;
   std::vector<Remark> of_staging;
@@ -90,7 +90,7 @@ Result<Verification> verify_by_query(const Options& options, records::Control& c
     const Dataset& dataset = options.inputs[i];
     InputReader reader(sources.inputs[i], sources.committed, sources.extent, options);
     Result<StagedInput> input = stage_input(sources.inputs[i], reader);
-    if (!input) return tl::unexpected(input.error());
+    if (!input) return std::unexpected(input.error());
     verification.inputs.push_back(sources.inputs[i].summary());
     if (verification.inputs.back().records == 0) return verification;
     const std::string view = records::sql_name(dataset.name.empty() ? "input" : dataset.name);
@@ -102,19 +102,19 @@ Result<Verification> verify_by_query(const Options& options, records::Control& c
   }
   certain.shared = all.shared;
   const auto rows_of = [&](const DuckDbScript& script) {
-    return run_duckdb(script, options, control).map([&](records::StreamPointer rows) {
+    return run_duckdb(script, options, control).transform([&](records::StreamPointer rows) {
       return std::make_unique<Source>(options.sql_file, std::move(rows), options, control);
     });
   };
   control.begin(records::Control::Phase::kQuerying, 0);
   const Result<std::unique_ptr<Source>> rows = rows_of(all);
-  if (!rows) return tl::unexpected(rows.error());
+  if (!rows) return std::unexpected(rows.error());
   Expectation expectation = sources.expectation(**rows, options);
   expectation.from_csv = std::ranges::any_of(sources.inputs, &Source::is_table);
   if (sources.extent.late + sources.extent.pending > 0) expectation.certain_rows = [&] { return rows_of(certain); };
   if (const Result<void> compared = compare_rows(expectation, *sources.output, options, control, verification);
       !compared)
-    return tl::unexpected(compared.error());
+    return std::unexpected(compared.error());
   for (const Remark& remark : of_staging) add_remark(verification.outputs.front().remarks, remark);
   add_window_hints(verification.outputs.front(), sources.extent, options);
   return verification;
@@ -122,19 +122,19 @@ Result<Verification> verify_by_query(const Options& options, records::Control& c
 
 Result<Verification> verify_by_expected(const Options& options, records::Control& control) {
   RowSources sources;
-  if (const Result<void> opened = sources.open(options, control); !opened) return tl::unexpected(opened.error());
+  if (const Result<void> opened = sources.open(options, control); !opened) return std::unexpected(opened.error());
   Source rows(options.expected, options, control);
   Verification verification{.method = Method::kExpected};
   for (Source& input : sources.inputs) {
     if (const Result<void> scanned = InputReader(input, sources.committed, sources.extent, options).scan(); !scanned)
-      return tl::unexpected(scanned.error());
+      return std::unexpected(scanned.error());
     verification.inputs.push_back(input.summary());
   }
   // The rows were computed elsewhere, so there is no second version without the late records.
   const uint64_t late = std::exchange(sources.extent.late, 0);
   const Result<void> compared =
       compare_rows(sources.expectation(rows, options), *sources.output, options, control, verification);
-  if (!compared) return tl::unexpected(compared.error());
+  if (!compared) return std::unexpected(compared.error());
   verification.inputs.push_back(rows.summary());
   add_window_hints(verification.outputs.front(), sources.extent, options);
   if (late > 0)

@@ -39,7 +39,7 @@ InputReader::InputReader(Source& source, const records::GroupOffsets& committed,
 
 Result<bool> InputReader::observe(const SourceRecord& record) {
   const Result<Time> time = options_.time.empty() ? record.timestamp : source_.time_in(record.fields.size() - 1);
-  if (!time) return tl::unexpected(time.error());
+  if (!time) return std::unexpected(time.error());
   const bool pending = pending_.contains(record);
   const std::optional<Time> latest = extent_.add(source_, record, {*time, pending});
   if (pending || !latest || !options_.allow_late || !options_.window || options_.time.empty()) return !pending;
@@ -52,9 +52,9 @@ Result<void> InputReader::scan() {
   if (!options_.time.empty()) source_.select({{options_.time}});
   for (SourceRecord record;;) {
     const Result<bool> more = source_.next(record);
-    if (!more) return tl::unexpected(more.error());
+    if (!more) return std::unexpected(more.error());
     if (!*more) return pending_.check_used();
-    if (const Result<bool> observed = observe(record); !observed) return tl::unexpected(observed.error());
+    if (const Result<bool> observed = observe(record); !observed) return std::unexpected(observed.error());
   }
 }
 
@@ -67,7 +67,7 @@ Result<void> InputReader::append_csv(const SourceRecord& record, bool certain) {
     if (types_[i] == ValueType::kTime && !cell->empty()) {
       const Result<Time> time = source_.time_in(i);
       cell = time_ = time ? to_iso8601(time->ns) : records::distant_time(*cell, source_.date_order());
-      if (!time && time_.empty()) return tl::unexpected(time.error());
+      if (!time && time_.empty()) return std::unexpected(time.error());
     }
     if (!cell) return source_.error_in(i, cell.error());
     if (cell->find_first_of(", \"\r\n") == std::string_view::npos)
@@ -144,13 +144,13 @@ Result<StagedInput> InputReader::stage() {
   const std::vector<std::string> known =
       options_.time.empty() ? std::vector<std::string>{} : std::vector{options_.time};
   Result<std::vector<std::string>> columns = source_.columns(known);
-  if (!columns) return tl::unexpected(columns.error());
+  if (!columns) return std::unexpected(columns.error());
   const bool csv = source_.is_table();
   std::string types;
   columns->clear();
   if (csv) {
     const Result<Survey> found = survey(source_, known, {});
-    if (!found) return tl::unexpected(found.error());
+    if (!found) return std::unexpected(found.error());
     *columns = found->names();
     types = choose_types(*found);
   }
@@ -160,16 +160,16 @@ Result<StagedInput> InputReader::stage() {
   if (!options_.time.empty()) selection.fields.push_back(options_.time);
   source_.select(std::move(selection));
   Result<io::Descriptor> file = records::temporary_file(options_.temp_dir);
-  if (!file) return tl::unexpected(file.error());
+  if (!file) return std::unexpected(file.error());
   std::string selected;
   uint64_t size = 0;
   const Part* part = nullptr;
   for (SourceRecord record;;) {
     const Result<bool> more = source_.next(record);
-    if (!more) return tl::unexpected(more.error());
+    if (!more) return std::unexpected(more.error());
     if (!*more || text_.size() >= kFlushBytes) {
       if (const Result<void> written = records::write_temporary(*file, text_, size, options_.temp_dir); !written)
-        return tl::unexpected(written.error());
+        return std::unexpected(written.error());
       size += text_.size();
       text_.clear();
     }
@@ -183,9 +183,9 @@ Result<StagedInput> InputReader::stage() {
     }
     const Result<void> appended = observe(record).and_then(
         [&](bool certain) { return csv ? append_csv(record, certain) : append_json(record, certain); });
-    if (!appended) return tl::unexpected(appended.error());
+    if (!appended) return std::unexpected(appended.error());
   }
-  if (const Result<void> used = pending_.check_used(); !used) return tl::unexpected(used.error());
+  if (const Result<void> used = pending_.check_used(); !used) return std::unexpected(used.error());
   const std::string table = fmt::format(
       "{}('{}', sample_size=-1, {})", csv ? "read_csv" : "read_json", path_for_duckdb(file->number()),
       csv ? R"(header=true, delim=',', quote='"', escape='"', comment='', skip=0)" + types

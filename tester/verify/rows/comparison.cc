@@ -27,7 +27,7 @@ struct PeekedSource {
   bool has_record = false;
 
   Result<void> advance() {
-    return source.next(record).map([&](bool more) { has_record = more; });
+    return source.next(record).transform([&](bool more) { has_record = more; });
   }
   std::span<const records::Field> fields() const { return record.fields.first(has_record ? record.fields.size() : 0); }
 };
@@ -62,10 +62,10 @@ class RowComparison {
     expected_.source.prepare_rewind(Source::Copy::kEverything);
     expected_.source.keep_possible_headers();
     Result<Survey> found = survey(expected_.source, expectation_.key, options_.ignore);
-    if (!found) return tl::unexpected(found.error());
+    if (!found) return std::unexpected(found.error());
     survey_ = std::move(*found);
     Result<void> done = survey_.columns.empty() ? count_output() : compare();
-    if (!done) return tl::unexpected(done.error());
+    if (!done) return std::unexpected(done.error());
     result_.source = output_.source.summary();
     result_.clock = options_.written_at.empty() ? output_.source.clock() : OutputClock::kWritten;
     result_.counts.late_records = expectation_.input.late;
@@ -123,7 +123,7 @@ class RowComparison {
 
   Result<void> prepare() {
     Result<RowLayout> layout = RowLayout::of(survey_, expectation_.key, options_);
-    if (!layout) return tl::unexpected(layout.error());
+    if (!layout) return std::unexpected(layout.error());
     layout_ = std::move(*layout);
     result_.keyed = layout_.keyed;
     if (rules_.upsert && !layout_.keyed)
@@ -175,7 +175,7 @@ class RowComparison {
   Result<void> read_expected() {
     if (Result<void> done = read(expected_, Version::kExpected); !done || !rules_.has_certain) return done;
     const Result<std::unique_ptr<Source>> source = expectation_.certain_rows();
-    if (!source) return tl::unexpected(source.error());
+    if (!source) return std::unexpected(source.error());
     (*source)->select(of_expected_);
     PeekedSource certain{**source};
     return certain.advance().and_then([&] { return read(certain, Version::kCertain); });
@@ -203,12 +203,12 @@ class RowComparison {
                        record.deleted && rules_.upsert};
       if (output && has_extra_field) {
         const Result<Time> written = side.source.time_in(layout_.columns.size());
-        if (!written) return tl::unexpected(written.error());
+        if (!written) return std::unexpected(written.error());
         stored.written = *written;
       }
       if (rules_.ordered) {
         const Result<Order> order = side.source.order(record);
-        if (!order) return tl::unexpected(order.error());
+        if (!order) return std::unexpected(order.error());
         stored.order_kind = order->kind;
         stored.order_hint = order->hint;
       }
@@ -373,7 +373,7 @@ Result<void> compare_rows(const Expectation& expectation, Source& output, const 
                           records::Control& control, Verification& verification) {
   RowComparison comparison(expectation, output, options, control);
   Result<OutputResult> result = comparison.run();
-  if (!result) return tl::unexpected(result.error());
+  if (!result) return std::unexpected(result.error());
   verification.outputs.push_back(std::move(*result));
   verification.spilled_bytes += comparison.spilled_bytes();
   return {};

@@ -92,7 +92,7 @@ Result<void> judge_partition(std::span<const SpillStream* const> streams, const 
       }
     };
     for (const SpillStream* stream : streams) stream->for_each_block(store, scratch, load);
-    if (overflow) return tl::unexpected(judge.key_too_large());
+    if (overflow) return std::unexpected(judge.key_too_large());
     std::vector<const StoredRow*> rows = arena.sorted();
     judge_keys(rows, judge);
   }

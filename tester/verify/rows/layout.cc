@@ -93,14 +93,14 @@ Result<RowLayout> RowLayout::of(const Survey& expected, const std::vector<std::s
   };
   for (const std::string& name : key) {
     const Result<std::string> column = column_named(options.wording->option({OptionId::kKey}), name, names);
-    if (!column) return tl::unexpected(column.error());
+    if (!column) return std::unexpected(column.error());
     take(*column, name.starts_with("payload.") ? name : *column, true);
   }
   for (const std::string& name : options.ignore) {
     const Result<std::string> column = column_named(options.wording->option({OptionId::kIgnore}), name, names);
     // A member of an expected object may be in the output only.
     const auto holds_it = [&](const std::string& known) { return known == name.substr(0, name.rfind('.')) + ".*"; };
-    if (!column && std::ranges::none_of(names, holds_it)) return tl::unexpected(column.error());
+    if (!column && std::ranges::none_of(names, holds_it)) return std::unexpected(column.error());
     taken.push_back(column.value_or(name));
   }
   for (const std::string& name : names)
@@ -114,13 +114,13 @@ Result<RowLayout> RowLayout::of(const Survey& expected, const std::vector<std::s
   }
   for (const auto& [name, type] : options.types) {
     const Result<std::string> column = column_named(options.wording->option({OptionId::kType}), name, names);
-    if (!column) return tl::unexpected(column.error());
+    if (!column) return std::unexpected(column.error());
     for (RowColumn& each : layout.columns)
       if (each.name == *column) each.type = static_cast<RowColumn::Type>(type), each.declared = true;
   }
   for (const auto& [name, field] : options.columns) {
     const Result<std::string> column = column_named(options.wording->option({OptionId::kColumn}), name, names);
-    if (!column) return tl::unexpected(column.error());
+    if (!column) return std::unexpected(column.error());
     for (RowColumn& each : layout.columns)
       if (each.name == *column) each.field = field;
   }
@@ -128,7 +128,7 @@ Result<RowLayout> RowLayout::of(const Survey& expected, const std::vector<std::s
     if (const Result<std::string> column =
             column_named(options.wording->option({OptionId::kWindowEnd}), options.window_end, names);
         !column)
-      return tl::unexpected(column.error());
+      return std::unexpected(column.error());
   const std::string end = options.window_end.empty() ? "windowend" : folded_name(options.window_end);
   for (size_t i = 0; i < layout.columns.size(); ++i) {
     if (layout.columns[i].type == RowColumn::Type::kMembers) continue;
@@ -192,7 +192,7 @@ Result<std::string_view> RowEncoder::time_cell(size_t column, std::string_view t
   if (!must && !records::parse_number(text) && !records::is_date(text)) return text;
   const Result<Time> time = source_.time_in(column);
   if (!time && !bound && !(time_ = records::distant_time(text, source_.date_order())).empty()) return time_;
-  if (!time) return must || records::is_date(text) ? tl::unexpected(time.error()) : Result<std::string_view>(text);
+  if (!time) return must || records::is_date(text) ? std::unexpected(time.error()) : Result<std::string_view>(text);
   if (!bound && !text.empty() && !source_.time_doubt(column).message.empty())
     return source_.error_in(column, source_.time_doubt(column));
   if (column == layout_.window_start) row.window_start = *time;
@@ -251,7 +251,7 @@ Result<void> RowEncoder::encode(const SourceRecord& record, EncodedRow& row) {
   row.window_start = row.window_end = Time::never();
   for (size_t i = 0; i < layout_.columns.size(); ++i) {
     const Result<std::string_view> text = cell(i, record, row);
-    if (!text) return tl::unexpected(text.error());
+    if (!text) return std::unexpected(text.error());
     records::append_cell(*text, layout_.columns[i].in_key ? row.key : row.values);
   }
   if (layout_.window && row.window_start == Time::never() && row.window_end != Time::never())

@@ -41,7 +41,7 @@ class Surveyor {
   Result<Survey> run() {
     for (SourceRecord record;; ++survey_.records) {
       const Result<bool> more = source_.next(record);
-      if (!more) return tl::unexpected(more.error());
+      if (!more) return std::unexpected(more.error());
       if (!*more) return std::move(survey_);
       // Each file has its own decimal mark and order of day and month.
       if (part_ != &source_.part()) parsers_.clear();

@@ -36,10 +36,10 @@ Result<const AvroDecoder::Entry*> AvroDecoder::find(uint32_t id, bool for_value)
     ids_of_file_.insert(id);
   }
   if (!file.empty())
-    found = records::read_schema_file("--avro-schema", file).map([](std::string text) {
+    found = records::read_schema_file("--avro-schema", file).transform([](std::string text) {
       return records::RegisteredSchema{"AVRO", {std::move(text)}};
     });
-  if (!found) return tl::unexpected(found.error());
+  if (!found) return std::unexpected(found.error());
   entry->second.type = found->type;
   if (found->type != "AVRO") return &entry->second;
   Result<std::unique_ptr<records::AvroSchema>> schema = records::AvroSchema::parse(found->texts);
@@ -54,13 +54,13 @@ Result<void> AvroDecoder::decode(records::KafkaRecord& record, bool with_key) {
   // An integer key starts with a zero byte too, so a key that does not fit stays as it is.
   if (const auto id = with_key || !record.value ? schema_id_of(record.key) : std::nullopt; id.value_or(0) != 0) {
     const Result<const Entry*> entry = find(*id, false);
-    if (!entry) return tl::unexpected(entry.error());
+    if (!entry) return std::unexpected(entry.error());
     if ((*entry)->schema && (*entry)->schema->decode(record.key->substr(kFramingBytes), key_)) record.key = key_;
   }
   const std::optional<uint32_t> id = schema_id_of(record.value);
   if (!id || json_object_in(*record.value).starts_with("{\"")) return {};
   const Result<const Entry*> entry = find(*id, true);
-  if (!entry) return tl::unexpected(entry.error());
+  if (!entry) return std::unexpected(entry.error());
   if ((*entry)->type == "JSON") return {};
   if ((*entry)->type.empty())
     return records::invalid(fmt::format("a value has the schema id {}, which is not known", *id),

@@ -72,7 +72,7 @@ Result<records::GroupOffsets> committed_offsets(const Options& options, records:
       const std::string& location = each.location;
       if (!records::is_kafka_address(location)) continue;
       const Result<records::KafkaAddress> address = records::parse_kafka_address(location);
-      if (!address) return tl::unexpected(address.error());
+      if (!address) return std::unexpected(address.error());
       Result<records::GroupOffsets> offsets = records::fetch_group_offsets(*address, options.kafka, control);
       if (!offsets)
         return invalid(fmt::format("{}: --group {}: {}", location, options.kafka.group, offsets.error().message),
@@ -91,7 +91,7 @@ Result<records::GroupOffsets> take_snapshot(const std::vector<Source*>& inputs, 
   if (!committed) return committed;
   for (const std::vector<Source*>* side : {&outputs, &inputs})
     for (Source* source : *side)
-      if (const Result<void> connected = source->connect(); !connected) return tl::unexpected(connected.error());
+      if (const Result<void> connected = source->connect(); !connected) return std::unexpected(connected.error());
   return committed;
 }
 

@@ -37,7 +37,7 @@ class DuckDbProcess final : public records::ByteStream {
   Result<void> start(const DuckDbScript& script) {
     Result<io::Descriptor> input = records::temporary_file(options_.temp_dir);
     Result<io::Descriptor> errors = records::temporary_file(options_.temp_dir);
-    if (!input || !errors) return tl::unexpected(input ? errors.error() : input.error());
+    if (!input || !errors) return std::unexpected(input ? errors.error() : input.error());
     errors_ = std::move(*errors);
     std::string directory = options_.temp_dir + "/wavetank-duckdb-XXXXXX";
     std::array<int, 2> ends{};
@@ -70,9 +70,9 @@ class DuckDbProcess final : public records::ByteStream {
     // DuckDB quotes data after the kind of error.
     if (options_.redact) message = message.substr(0, message.find_first_of(":\n")) + " (details are redacted)";
     const size_t line_end = std::min(message.find('\n'), message.size());
-    return tl::unexpected(Error{full ? ErrorCode::kFull : ErrorCode::kInvalid,
-                                "DuckDB failed: " + (message.empty() ? "it was killed" : message.substr(0, line_end)),
-                                message.substr(std::min(line_end + 1, message.size()))});
+    return std::unexpected(Error{full ? ErrorCode::kFull : ErrorCode::kInvalid,
+                                 "DuckDB failed: " + (message.empty() ? "it was killed" : message.substr(0, line_end)),
+                                 message.substr(std::min(line_end + 1, message.size()))});
   }
 
  private:
@@ -80,7 +80,7 @@ class DuckDbProcess final : public records::ByteStream {
   /// Below this, DuckDB cannot allocate its read buffers.
   static constexpr uint64_t kLeastMemory = 200'000'000;
 
-  tl::unexpected<Error> system_failure(int error) const {
+  std::unexpected<Error> system_failure(int error) const {
     return make_error(ErrorCode::kInputOutput,
                       fmt::format("cannot start {}: {}", options_.duckdb, std::strerror(error)));
   }
@@ -130,9 +130,9 @@ Result<void> find_duckdb(const Options& options) {
 
 Result<records::StreamPointer> run_duckdb(const DuckDbScript& script, const Options& options,
                                           records::Control& control) {
-  if (const Result<void> found = find_duckdb(options); !found) return tl::unexpected(found.error());
+  if (const Result<void> found = find_duckdb(options); !found) return std::unexpected(found.error());
   auto process = std::make_unique<DuckDbProcess>(options, control);
-  if (const Result<void> started = process->start(script); !started) return tl::unexpected(started.error());
+  if (const Result<void> started = process->start(script); !started) return std::unexpected(started.error());
   return process;
 }
 

@@ -118,7 +118,7 @@ class Lister {
     if (any_depth)
       if (Result<void> here = match(path, steps.subspan(1)); !here) return here;
     const Result<std::vector<std::string>> names = names_in(path);
-    if (!names) return tl::unexpected(names.error());
+    if (!names) return std::unexpected(names.error());
     for (const std::string& name : *names) {
       std::error_code ignored;
       const bool matches = ::fnmatch(steps.front().c_str(), name.c_str(), 0) == 0;
@@ -135,7 +135,7 @@ class Lister {
     if (!seen_.insert(fs::weakly_canonical(folder, ignored)).second) return {};
     const Result<SparkLog*> log = log_of(folder);
     const Result<std::vector<std::string>> names = names_in(folder);
-    if (!log || !names) return tl::unexpected(log ? names.error() : log.error());
+    if (!log || !names) return std::unexpected(log ? names.error() : log.error());
     for (const std::string& name : *names) {
       const fs::path path = folder / name;
       if (skips(path)) continue;
@@ -178,7 +178,7 @@ class Lister {
     const std::string name = found ? name_of_found(path) : path.filename().string();
     if (is_hidden(name) && is_in_progress(name)) return leave_out(path, name, in_progress_), Result<void>();
     const Result<bool> committed = is_committed(path, found);
-    if (!committed) return tl::unexpected(committed.error());
+    if (!committed) return std::unexpected(committed.error());
     if (!*committed) return leave_out(path, name, uncommitted_), Result<void>();
     Part& part =
         listing_.parts.emplace_back(Part{*address_, shown(name), columns_in(fs::path(name).parent_path()), found});
@@ -198,7 +198,7 @@ class Lister {
     for (fs::path relative = path.filename();; sink = sink.parent_path()) {
       if (found || is_folder(sink / SparkLog::kFolder)) {
         const Result<SparkLog*> log = log_of(sink);
-        if (!log) return tl::unexpected(log.error());
+        if (!log) return std::unexpected(log.error());
         if (*log != nullptr) return (*log)->take(relative);
       }
       if (sink.filename().string().find('=') == std::string::npos) return true;
@@ -216,7 +216,7 @@ class Lister {
           "only its log tells which files count; export the table as Parquet, CSV or JSON lines");
     if (fresh && is_folder(folder / SparkLog::kFolder)) {
       Result<SparkLog> log = SparkLog::read(folder);
-      if (!log) return tl::unexpected(log.error());
+      if (!log) return std::unexpected(log.error());
       listing_.consulted.insert(listing_.consulted.end(), log->batch_files().begin(), log->batch_files().end());
       entry->second = std::make_unique<SparkLog>(std::move(*log));
     }
@@ -255,7 +255,7 @@ std::string short_name(const std::string& location) {
 Result<Listing> list_parts(const Dataset& dataset, bool redact) {
   Lister lister(redact);
   for (const Address& address : dataset.addresses)
-    if (const Result<void> added = lister.add(address); !added) return tl::unexpected(added.error());
+    if (const Result<void> added = lister.add(address); !added) return std::unexpected(added.error());
   return lister.finish();
 }
 

@@ -46,7 +46,7 @@ class BorrowedStream final : public records::ByteStream {
   ByteStream& source_;
 };
 
-tl::unexpected<Error> unknown_format(std::string_view what) {
+std::unexpected<Error> unknown_format(std::string_view what) {
   return records::invalid(
       fmt::format("the format is not recognised: {}", what),
       "verify reads CSV, JSON, Parquet, SQLite, records of Kinesis, and dumps of kcat, rpk and kafka-console-consumer; "
@@ -111,7 +111,7 @@ Result<void> Location::open(const io::Descriptor& copy) {
         .and_then([&](const records::KafkaAddress& address) {
           return records::open_topic(address, options_.kafka, control_);
         })
-        .map([&](std::unique_ptr<records::Messages> topic) { messages_ = std::move(topic); });
+        .transform([&](std::unique_ptr<records::Messages> topic) { messages_ = std::move(topic); });
   const bool database = records::is_database(location);
   format_ = records::is_postgres_address(location) ? "PostgreSQL"
             : database                             ? "SQLite"
@@ -123,7 +123,7 @@ Result<void> Location::open(const io::Descriptor& copy) {
   if (copy && reading_.encoding != "auto") reading_.encoding = "utf-8";
   Result<StreamPointer> stream =
       copy ? records::open_path(fmt::format("/dev/fd/{}", copy.number()), control_) : open_stream();
-  if (!stream) return tl::unexpected(stream.error());
+  if (!stream) return std::unexpected(stream.error());
   if (format_.empty()) return start(std::move(*stream)).and_then([&] { return recognise(); });
   reading_ = {.format = "jsonl", .encoding = "utf-8", .list_all_fields = reading_.list_all_fields};
   rows_ = true;
@@ -144,7 +144,7 @@ Result<io::Descriptor> Location::copy() { return records::temporary_copy(text_->
 
 Result<void> Location::start(StreamPointer stream) {
   Result<StreamPointer> text = records::as_text(std::move(stream), reading_, detected_);
-  if (!text) return tl::unexpected(text.error());
+  if (!text) return std::unexpected(text.error());
   if (reading_.encoding != "auto") reading_.encoding = "utf-8";
   text_ = std::make_unique<records::Text>(std::make_unique<LineEndWatcher>(std::move(*text), unterminated_), reading_);
   return read_first_record();
@@ -203,7 +203,7 @@ Result<FileInfo> Location::probe(const std::vector<std::string>& fields) const {
   options.fields = fields;
   if (fields != reading_.fields) options.optional.clear();
   const auto reader = records::Reader::open(records::memory_stream(sample), options);
-  if (!reader) return tl::unexpected(reader.error());
+  if (!reader) return std::unexpected(reader.error());
   records::Record record;
   for (int i = 0; i < probed_records; ++i)
     if (!(*reader)->next(record).value_or(false)) break;
@@ -220,10 +220,10 @@ Result<std::vector<std::string>> Location::columns(const std::vector<std::string
                                 "pass --header none, or the header's line as --header");
       info = probe({"1"});
     }
-    return info.map(&FileInfo::columns);
+    return info.transform([](const FileInfo& file) { return file.columns; });
   }
   const Result<bool> more = read_message();
-  if (!more) return tl::unexpected(more.error());
+  if (!more) return std::unexpected(more.error());
   peeked_ = *more;
   JsonPaths paths({}, reading_.list_all_fields);
   if (const std::string_view json = json_object_in(message_.value.value_or("")); !json.empty()) paths.read(json);
@@ -248,7 +248,7 @@ Result<void> Location::select(const std::vector<std::string>& fields, const std:
   if (messages_ || empty_) return {};
   if (fields.empty()) {
     const Result<std::vector<std::string>> names = columns({});
-    if (!names) return tl::unexpected(names.error());
+    if (!names) return std::unexpected(names.error());
     reading_.fields = {names->empty() ? "1" : names->front()};
   }
   const auto prefixed = [&](const std::string& field) { return field.starts_with(kPayload); };
@@ -259,7 +259,7 @@ Result<void> Location::select(const std::vector<std::string>& fields, const std:
         reading_.fields[i].erase(0, kPayload.size());
   }
   auto reader = records::Reader::open(std::make_unique<BorrowedStream>(text_->buffer), reading_);
-  if (!reader) return tl::unexpected(reader.error());
+  if (!reader) return std::unexpected(reader.error());
   reader_ = std::move(*reader);
   if (missing_column() && is_foreign(reader_->info().columns))
     return unknown_format("the first line is neither JSON nor the header of a CSV file");
@@ -271,7 +271,7 @@ Result<bool> Location::read_message() {
   Result<bool> more = messages_->next(message_);
   if (!avro_ || !more.value_or(false) || !message_.problem.empty()) return more;
   if (messages_->keeps_bytes())
-    return avro_->decode(message_, reads_key_ || reading_.fields.empty()).map([] { return true; });
+    return avro_->decode(message_, reads_key_ || reading_.fields.empty()).transform([] { return true; });
   if (!message_.value.value_or("").starts_with('\0') || !json_object_in(*message_.value).empty()) return more;
   return records::invalid("this kind of dump does not keep the bytes of an Avro value",
                           "read the topic as kafka://HOST:PORT/TOPIC, or dump it with kcat -J");
@@ -280,7 +280,7 @@ Result<bool> Location::read_message() {
 Result<const records::Record*> Location::next_message() {
   if (!messages_) return nullptr;
   const Result<bool> more = read_message();
-  if (!more) return tl::unexpected(more.error());
+  if (!more) return std::unexpected(more.error());
   if (!*more) return nullptr;
   if (!message_.problem.empty()) {
     record_ = {.line = message_.line, .problem = message_.problem};

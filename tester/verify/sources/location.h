@@ -40,7 +40,7 @@ class Location {
   Result<const records::Record*> next() {
     if (!reader_) return next_message();
     const Result<bool> more = reader_->next(record_);
-    if (!more) return tl::unexpected(more.error());
+    if (!more) return std::unexpected(more.error());
     return *more ? &record_ : nullptr;
   }
 

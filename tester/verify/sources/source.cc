@@ -61,7 +61,7 @@ Source::Source(std::string name, records::StreamPointer rows, const Options& opt
 Result<void> Source::list() {
   if (std::exchange(listed_, true)) return {};
   Result<Listing> listing = list_parts(dataset_, options_.redact);
-  if (!listing) return tl::unexpected(listing.error());
+  if (!listing) return std::unexpected(listing.error());
   parts_ = std::move(listing->parts);
   listing_remarks_ = std::move(listing->remarks);
   copies_.resize(parts_.size());
@@ -122,9 +122,9 @@ Result<std::vector<std::string>> Source::field_names(const std::vector<std::stri
 }
 
 Result<std::vector<std::string>> Source::first_names(const std::vector<std::string>& known, NameReader read) {
-  if (const Result<void> listed = list(); !listed) return tl::unexpected(listed.error());
+  if (const Result<void> listed = list(); !listed) return std::unexpected(listed.error());
   for (; index_ < parts_.size(); finish_current()) {
-    if (const Result<void> opened = open_current(); !opened) return tl::unexpected(opened.error());
+    if (const Result<void> opened = open_current(); !opened) return std::unexpected(opened.error());
     if (current_->is_empty()) continue;
     std::vector<std::string> in_file = known;
     for (const FolderColumn& column : part().columns)
@@ -180,7 +180,7 @@ Result<void> Source::select_current() {
   optional_ = selection_.optional;
   if (selection_.everything) {
     Result<std::vector<std::string>> names = current_->is_table() ? columns(fields_) : std::vector<std::string>{};
-    if (!names) return tl::unexpected(names.error());
+    if (!names) return std::unexpected(names.error());
     fields_ = std::move(*names);
     std::erase(fields_, "");
     for (const FolderColumn& column : part().columns)
@@ -246,14 +246,14 @@ void Source::finish_current() {
 
 /// Finishes the current part and starts the next; false if there is none.
 Result<bool> Source::advance() {
-  if (const Result<void> listed = list(); !listed) return tl::unexpected(listed.error());
+  if (const Result<void> listed = list(); !listed) return std::unexpected(listed.error());
   if (selected_) finish_current();
   // One file of many may lack a field: Spark, for one, leaves nulls out.
   if (index_ == parts_.size() && !unseen_.empty() && summary_.records + lacking_ > 0)
     return missing_field(unseen_.front());
-  if (index_ == parts_.size()) return first_lacking_ ? Result<bool>(tl::unexpected(*first_lacking_)) : false;
+  if (index_ == parts_.size()) return first_lacking_ ? Result<bool>(std::unexpected(*first_lacking_)) : false;
   if (const Result<void> ready = open_current().and_then([&] { return select_current(); }); !ready)
-    return tl::unexpected(ready.error());
+    return std::unexpected(ready.error());
   records_before_ = summary_.records;
   times_.clear();
   selected_ = true;
@@ -350,7 +350,7 @@ Result<bool> Source::check_fields(SourceRecord& record, bool tombstone) {
     return usable;
   }
   std::erase_if(unseen_, [&](size_t field) { return record.fields[field].kind != Field::Kind::kMissing; });
-  if (lacking == required.end()) return first_lacking_ ? Result<bool>(tl::unexpected(*first_lacking_)) : true;
+  if (lacking == required.end()) return first_lacking_ ? Result<bool>(std::unexpected(*first_lacking_)) : true;
   // A key may be null, as a group of SQL may. An id may not.
   if (options_.id.empty()) return true;
   if (record.may_be_header) return false;
@@ -368,7 +368,7 @@ Result<bool> Source::lacks_id(size_t field, Field::Kind kind) {
                                                                                    : "an object or an array")};
   if (options_.reading.skip_bad_lines) return bad_record(error);
   if (!first_lacking_) first_lacking_ = with_advice(error, false);
-  return unseen ? Result<bool>(false) : tl::unexpected(*first_lacking_);
+  return unseen ? Result<bool>(false) : std::unexpected(*first_lacking_);
 }
 
 /// False if the same offset was read before.
@@ -410,7 +410,7 @@ Result<bool> Source::bad_record(Error error) {
   Error whole = with_advice(std::move(error), false);
   const bool last =
       !current_->has_rows() && current_->ends_without_newline() && current_->next().value_or(last_) == nullptr;
-  return tl::unexpected(std::move(last ? truncated : whole));
+  return std::unexpected(std::move(last ? truncated : whole));
 }
 
 records::ColumnOptions Source::column_options() const {

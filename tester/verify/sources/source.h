@@ -90,10 +90,10 @@ class Source {
   /// As the option time_format gives it.
   records::DateOrder date_order() const;
   /// `error`, said of a field of the last record.
-  tl::unexpected<Error> error_in(size_t field, const Error& error) const;
-  tl::unexpected<Error> error_at_record(Error error) const { return located(std::move(error), true); }
+  std::unexpected<Error> error_in(size_t field, const Error& error) const;
+  std::unexpected<Error> error_at_record(Error error) const { return located(std::move(error), true); }
   /// The error for a selected field that the current file does not have.
-  tl::unexpected<Error> missing_field(size_t field) const;
+  std::unexpected<Error> missing_field(size_t field) const;
   /// Whether a part that has been opened is CSV.
   bool is_table() const { return table_; }
   /// Whether the rows were computed by a query or a job.
@@ -142,7 +142,7 @@ class Source {
   Result<bool> lacks_id(size_t field, records::Field::Kind kind);
   Result<bool> bad_record(Error error);
   Error with_advice(Error error, bool truncated) const;
-  tl::unexpected<Error> located(Error error, bool at_record) const;
+  std::unexpected<Error> located(Error error, bool at_record) const;
 
   Dataset dataset_;
   const Options& options_;

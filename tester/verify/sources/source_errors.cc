@@ -25,10 +25,10 @@ Error Source::with_advice(Error error, bool truncated) const {
                : truncated
                    ? "the file ends in the middle of this line, so it is truncated: dump it again"
                    : wording().hint("correct the data", {"to skip such lines", {{OptionId::kBadLines, "skip"}}});
-  return located(std::move(error), true).value();
+  return located(std::move(error), true).error();
 }
 
-tl::unexpected<Error> Source::missing_field(size_t field) const {
+std::unexpected<Error> Source::missing_field(size_t field) const {
   const std::string& wanted = fields_[field];
   std::vector<std::string> names = current_ != nullptr ? current_->available() : sampled_;
   for (const FolderColumn& column : part().columns) names.push_back(column.name);
@@ -43,17 +43,17 @@ std::string Source::shown_location() const {
   return options_.redact && part().found ? without_folder_values(location) : location;
 }
 
-tl::unexpected<Error> Source::located(Error error, bool at_record) const {
+std::unexpected<Error> Source::located(Error error, bool at_record) const {
   std::string place = shown_location();
   const records::KafkaRecord* const kafka = at_record ? current_->message() : nullptr;
   if (kafka != nullptr && kafka->line == 0)
     place += fmt::format(", partition {}, offset {}", kafka->partition, kafka->offset);
   else if (at_record)
     place += fmt::format("{}{}", current_->has_rows() ? ", row " : ":", last_->line);
-  return tl::unexpected(Error{error.code, fmt::format("{}: {}", place, error.message), with_option_names(error.hint)});
+  return std::unexpected(Error{error.code, fmt::format("{}: {}", place, error.message), with_option_names(error.hint)});
 }
 
-tl::unexpected<Error> Source::error_in(size_t field, const Error& error) const {
+std::unexpected<Error> Source::error_in(size_t field, const Error& error) const {
   return located({error.code,
                   fmt::format("{}: {}", escape::excerpt(fields_[field]),
                               options_.redact ? without_quoted(error.message) : error.message),

@@ -39,12 +39,12 @@ Result<void> SparkLog::read_batch(const std::string& path) {
   std::vector<std::string> detected;
   Result<records::StreamPointer> stream = records::open_file(path).and_then(
       [&](records::StreamPointer bytes) { return records::as_text(std::move(bytes), {}, detected); });
-  if (!stream) return tl::unexpected(stream.error());
+  if (!stream) return std::unexpected(stream.error());
   records::Text text(std::move(*stream), {});
   records::JsonTree tree;
   for (bool first = true;; first = false) {
     const auto line = text.next_line();
-    if (!line) return tl::unexpected(line.error());
+    if (!line) return std::unexpected(line.error());
     const std::string_view json = records::strip(line->value_or(""));
     if (first && json != "v1") return records::invalid("the first line is not v1, the version of Spark's log");
     if (!*line) return {};

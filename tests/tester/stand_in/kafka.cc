@@ -66,7 +66,8 @@ void Kafka::act(const Packet& request, Packet& reply) {
     std::vector<PartitionEntry>& own = reply.exchange.assignment.emplace();
     const std::string topic = asked.group.substr(0, asked.group.find('@'));
     const bool of_input = std::ranges::count(inputs, topic, &TopicPartition::topic) != 0;
-    const std::vector<TopicPartition> all = of_input ? inputs : std::vector{TopicPartition{topic, 0}};
+    std::vector<TopicPartition> all{{topic, 0}};
+    if (of_input) all = inputs;
     for (size_t i = std::distance(group.members.begin(), group.members.find(asked.member)); i < all.size();
          i += group.members.size())
       own.push_back({.topic = all[i].topic, .partition = all[i].partition});

@@ -69,7 +69,7 @@ TEST_F(Comparing, rows_are_judged_in_many_passes_but_one_key_must_fit) {
     }
     RowJudge judge(layout, rules, output, options);
     const std::array<const SpillStream*, 1> streams{&stream};
-    return judge_partition(streams, store, false, judge).map([&] { return judge.result().counts.lost; });
+    return judge_partition(streams, store, false, judge).transform([&] { return judge.result().counts.lost; });
   };
   EXPECT_EQ(missing_rows(5000), 5000U);
   EXPECT_EQ(missing_rows(1).error().message, "one key has more rows than fit into memory");

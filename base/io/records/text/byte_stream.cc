@@ -15,7 +15,7 @@ namespace {
 constexpr size_t kFirstWindow = size_t{256} * 1024;
 constexpr size_t kSmallestRead = 16;
 
-tl::unexpected<Error> cannot_read() {
+std::unexpected<Error> cannot_read() {
   return make_error(errno == ENOENT ? ErrorCode::kNotFound : ErrorCode::kInputOutput,
                     fmt::format("cannot read the file: {}", std::strerror(errno)));
 }
@@ -72,7 +72,7 @@ Result<void> Buffer::fill() {
   const size_t capacity = bytes_.size() - kPadding;
   while (!complete_ && capacity - end_ >= kSmallestRead) {
     const Result<size_t> count = source_->read({bytes_.data() + end_, capacity - end_});
-    if (!count) return tl::unexpected(count.error());
+    if (!count) return std::unexpected(count.error());
     end_ += *count;
     complete_ = *count == 0;
   }

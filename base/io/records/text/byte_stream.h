@@ -67,8 +67,8 @@ void append_windows_1252(std::string_view text, std::string& out);
 
 inline constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
 
-inline tl::unexpected<Error> invalid(std::string message, std::string hint = {}) {
-  return tl::unexpected(Error{ErrorCode::kInvalid, std::move(message), std::move(hint)});
+inline std::unexpected<Error> invalid(std::string message, std::string hint = {}) {
+  return std::unexpected(Error{ErrorCode::kInvalid, std::move(message), std::move(hint)});
 }
 
 }  // namespace wavetank::records

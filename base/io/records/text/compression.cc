@@ -69,7 +69,7 @@ class Decompressor final : public ByteStream {
   Result<size_t> read(std::span<char> out) override {
     while (true) {
       if (source_->data().empty())
-        if (const Result<void> filled = source_->fill(); !filled) return tl::unexpected(filled.error());
+        if (const Result<void> filled = source_->fill(); !filled) return std::unexpected(filled.error());
       const bool exhausted = source_->data().empty();
       if (exhausted && between_frames_) return 0;
       const Result<Step> step = codec_.step(source_->data(), out);
@@ -108,7 +108,7 @@ constexpr Unsupported kUnsupported[] = {
 
 Result<StreamPointer> decompressed(StreamPointer source, std::vector<std::string>& detected) {
   auto buffer = std::make_unique<Buffer>(std::move(source));
-  if (const Result<void> filled = buffer->fill(); !filled) return tl::unexpected(filled.error());
+  if (const Result<void> filled = buffer->fill(); !filled) return std::unexpected(filled.error());
   const std::string_view start = buffer->data();
   if (start.starts_with("\x1F\x8B")) {
     detected.emplace_back(Gzip::kName);

@@ -179,14 +179,14 @@ Result<void> skip_to_header(Text& text) {
                                escape::excerpt(text.options.header)));
   while (text.line < *line) {
     const auto skipped = text.next_line();
-    if (!skipped) return tl::unexpected(skipped.error());
+    if (!skipped) return std::unexpected(skipped.error());
     if (!*skipped) break;
   }
   return text.buffer.fill();
 }
 
 Result<Sample> take_sample(Text& text) {
-  if (const Result<void> skipped = skip_to_header(text); !skipped) return tl::unexpected(skipped.error());
+  if (const Result<void> skipped = skip_to_header(text); !skipped) return std::unexpected(skipped.error());
   while (true) {
     Result<Sample> sample = best_sample(text);
     if (!sample || sample->names > 0 || sample->rows.size() > 1) return sample;
@@ -194,7 +194,7 @@ Result<Sample> take_sample(Text& text) {
       if (sample->rows.empty()) return invalid("the file has no header and no events");
       return sample;
     }
-    if (const Result<void> more = text.read_more(); !more) return tl::unexpected(more.error());
+    if (const Result<void> more = text.read_more(); !more) return std::unexpected(more.error());
   }
 }
 
@@ -288,7 +288,7 @@ Result<void> find_columns(Text& text, CsvLayout& layout) {
 
 Result<CsvLayout> read_csv_layout(Text& text) {
   const Result<Sample> sample = take_sample(text);
-  if (!sample) return tl::unexpected(sample.error());
+  if (!sample) return std::unexpected(sample.error());
   const SampleRow& first = sample->rows[sample->header];
   if (!first.problem.empty()) return invalid(fmt::format("line {}: {}", first.line, first.problem));
   CsvLayout layout{sample->separator.character, first.cells.size(), first.cells.size()};
@@ -299,7 +299,7 @@ Result<CsvLayout> read_csv_layout(Text& text) {
   const bool header = has_header(text, *sample);
   if (header) info.columns = layout.header = first.cells;
   for (size_t i = 1; !header && i <= layout.width; ++i) info.columns.push_back(std::to_string(i));
-  if (const Result<void> found = find_columns(text, layout); !found) return tl::unexpected(found.error());
+  if (const Result<void> found = find_columns(text, layout); !found) return std::unexpected(found.error());
   if (!header) {
     if (info.possible_header == 0) info.detected.emplace_back("no header");
     if (info.possible_header != 0 && sample->header > 0) {
@@ -310,12 +310,12 @@ Result<CsvLayout> read_csv_layout(Text& text) {
   }
   if (text.options.header == "auto" && sample->names == 0 && layout.columns.empty() &&
       std::ranges::any_of(first.cells, starts_like_number))
-    return tl::unexpected(
+    return std::unexpected(
         Error{ErrorCode::kNotFound,
               fmt::format("the file seems to have no header: line {} contains none of the column names '{}'",
                           first.line, escape::excerpt(fmt::format("{}", fmt::join(text.options.fields, "', '")), 200)),
               fmt::format("add a header, or select the columns by number (1 to {})", layout.width)});
-  if (const Result<void> titles = check_titles(text, *sample); !titles) return tl::unexpected(titles.error());
+  if (const Result<void> titles = check_titles(text, *sample); !titles) return std::unexpected(titles.error());
   if (first.line > 1 || sample->names == 0) info.detected.push_back(fmt::format("header in line {}", first.line));
   text.consume(first.end, first.next_line - text.line);
   return layout;

@@ -167,7 +167,7 @@ Result<bool> CsvRecords::next_row() {
     if (more) continue;
     if (buffer.data().size() > limits::kEventLineBytes && find_line_end(buffer.data()) < limits::kEventLineBytes)
       more.error().hint = "a closing quote may be missing";
-    return tl::unexpected(more.error());
+    return std::unexpected(more.error());
   }
   if (row_.bytes > limits::kEventLineBytes + 2) return record_too_long();
   text_.consume(row_.bytes, row_.lines);

@@ -39,7 +39,7 @@ class Decoder final : public ByteStream {
           return invalid(fmt::format("the file is not valid {} at byte {}", encoding_, offset_ + 1));
       }
       if (source_.complete()) return 0;
-      if (const Result<void> filled = source_.fill(); !filled) return tl::unexpected(filled.error());
+      if (const Result<void> filled = source_.fill(); !filled) return std::unexpected(filled.error());
     }
   }
 
@@ -76,10 +76,10 @@ Result<StreamPointer> decoded(StreamPointer source, const std::string& encoding)
 
 Result<std::string> to_utf8(std::string_view text, const std::string& encoding) {
   Result<StreamPointer> stream = decoded(memory_stream(text), encoding);
-  if (!stream) return tl::unexpected(stream.error());
+  if (!stream) return std::unexpected(stream.error());
   Buffer buffer(std::move(*stream));
   while (!buffer.complete())
-    if (const Result<void> filled = buffer.fill(); !filled) return tl::unexpected(filled.error());
+    if (const Result<void> filled = buffer.fill(); !filled) return std::unexpected(filled.error());
   return std::string(buffer.data());
 }
 

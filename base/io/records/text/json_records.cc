@@ -342,7 +342,7 @@ Result<bool> JsonRecords::next(Record& record) {
   while (true) {
     record.line = text_.line;
     const Result<std::optional<std::string_view>> line = text_.next_line();
-    if (!line) return tl::unexpected(line.error());
+    if (!line) return std::unexpected(line.error());
     if (!*line) return false;
     const std::string_view json = strip(**line);
     if (json.empty()) continue;

@@ -35,7 +35,7 @@ Result<StreamPointer> as_text(StreamPointer source, const ReaderOptions& options
   if (equal_ignoring_case(options.encoding, "utf-8") || equal_ignoring_case(options.encoding, "utf8")) return plain;
   if (options.encoding != "auto") return decoded(std::move(*plain), options.encoding);
   auto buffer = std::make_unique<Buffer>(std::move(*plain));
-  if (const Result<void> filled = buffer->fill(); !filled) return tl::unexpected(filled.error());
+  if (const Result<void> filled = buffer->fill(); !filled) return std::unexpected(filled.error());
   const std::string encoding(wide_encoding_of(buffer->data()));
   if (encoding.empty()) return StreamPointer(std::move(buffer));
   detected.push_back(encoding);
@@ -49,12 +49,12 @@ Result<std::unique_ptr<Reader>> Reader::open(StreamPointer source, ReaderOptions
   CHECK(!options.fields.empty(), "no field is selected");
   std::vector<std::string> detected;
   Result<StreamPointer> stream = as_text(std::move(source), options, detected);
-  if (!stream) return tl::unexpected(stream.error());
+  if (!stream) return std::unexpected(stream.error());
   auto reader = std::make_unique<Reader>(std::make_unique<Text>(std::move(*stream), std::move(options)));
   Text& text = *reader->text_;
   text.info.detected = std::move(detected);
   text.info.found.resize(text.options.fields.size());
-  if (const Result<void> filled = text.buffer.fill(); !filled) return tl::unexpected(filled.error());
+  if (const Result<void> filled = text.buffer.fill(); !filled) return std::unexpected(filled.error());
   if (text.buffer.data().starts_with(kByteOrderMark)) text.consume(kByteOrderMark.size(), 0);
 
   std::string_view start = text.buffer.data();
@@ -72,7 +72,7 @@ Result<std::unique_ptr<Reader>> Reader::open(StreamPointer source, ReaderOptions
     return reader;
   }
   Result<CsvLayout> layout = read_csv_layout(text);
-  if (!layout) return tl::unexpected(layout.error());
+  if (!layout) return std::unexpected(layout.error());
   reader->csv_ = std::make_unique<CsvRecords>(text, std::move(*layout));
   return reader;
 }

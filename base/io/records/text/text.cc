@@ -9,7 +9,7 @@
 
 namespace wavetank::records {
 
-tl::unexpected<Error> record_too_long() {
+std::unexpected<Error> record_too_long() {
   return invalid(fmt::format("the record is longer than the limit of {} MiB", limits::kEventLineBytes / limits::kMiB));
 }
 
@@ -53,7 +53,7 @@ Result<std::optional<std::string_view>> Text::next_line() {
       consume(std::min(data.size(), end + (data.substr(end, 2) == "\r\n" ? 2 : 1)), 1);
       return data.substr(0, end);
     }
-    if (const Result<void> more = read_more(); !more) return tl::unexpected(more.error());
+    if (const Result<void> more = read_more(); !more) return std::unexpected(more.error());
   }
 }
 

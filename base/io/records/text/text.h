@@ -35,7 +35,7 @@ struct Text {
   bool recoded = false;
 };
 
-tl::unexpected<Error> record_too_long();
+std::unexpected<Error> record_too_long();
 
 /// The position of the first CR or LF; the size of `text` if it has none.
 size_t find_line_end(std::string_view text);

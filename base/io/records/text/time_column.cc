@@ -118,7 +118,7 @@ Result<int64_t> TimeColumn::from_number(std::string_view text, const std::option
     return invalid(
         fmt::format("'{}' is not a number, but this column holds {}", escape::excerpt(text), unit_->description));
   const Result<Decimal> value = numbers_.resolve(*number, text);
-  if (!value) return tl::unexpected(value.error());
+  if (!value) return std::unexpected(value.error());
   std::optional<int64_t> ns = scaled_to(rounded_to(*value, unit_->decimals), unit_->decimals);
   if (ns && unit_ == kSpreadsheet) ns = from_spreadsheet(*ns);
   if (!ns)

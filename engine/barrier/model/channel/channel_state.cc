@@ -56,7 +56,7 @@ Result<ChannelState> take_channel_state(std::vector<TaskState>& states, uint64_t
   for (TaskState& state : states) {
     if (state.operators.empty()) return make_error(ErrorCode::kCorrupt, "a snapshot has no channel state");
     const Result<ChannelState> part = decode<ChannelState>(state.operators.back());
-    if (!part) return tl::unexpected(part.error());
+    if (!part) return std::unexpected(part.error());
     state.operators.pop_back();
     if (part->checkpoint != checkpoint) continue;
     all.inputs.insert(all.inputs.end(), part->inputs.begin(), part->inputs.end());

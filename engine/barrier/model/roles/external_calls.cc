@@ -94,7 +94,7 @@ Result<void> ExternalCalls::restore(const Bytes& state) {
 
 Result<void> ExternalCalls::restore_merged(const std::vector<Bytes>& states) {
   const Result<Bytes> merged = operator_->merged(states);
-  if (!merged) return tl::unexpected(merged.error());
+  if (!merged) return std::unexpected(merged.error());
   return restore(*merged);
 }
 

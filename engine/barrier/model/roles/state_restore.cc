@@ -27,7 +27,7 @@ Result<Bytes> full_state(const DeployTask& deployment, std::span<const TaskState
     const std::vector<Bytes> state{part.operators.front()};
     const Result<void> restored =
         &part == parts.data() ? chain.restore(state, range) : chain.restore_changes(state, range);
-    if (!restored) return tl::unexpected(restored.error());
+    if (!restored) return std::unexpected(restored.error());
   }
   return chain.snapshot().front();
 }
@@ -71,7 +71,7 @@ Result<void> StateRestore::load() {
 Result<void> StateRestore::add_part(const Bytes& object) {
   CHECK(!loaded());
   Result<TaskState> state = decode<TaskState>(object);
-  if (!state) return tl::unexpected(state.error());
+  if (!state) return std::unexpected(state.error());
   parts_.push_back(std::move(*state));
   return {};
 }
@@ -152,7 +152,7 @@ Result<void> StateRestore::apply_redistributed(const Targets& targets, KeyGroupR
     if (external) external_states.push_back(of_task.back().operators.back());
     if (!keyed) continue;
     Result<Bytes> state = full_state(deployment_, of_task, range);
-    if (!state) return tl::unexpected(state.error());
+    if (!state) return std::unexpected(state.error());
     operators.front() = std::move(*state);
     if (Result<void> restored = targets.chain.restore(operators, range); !restored) return restored;
   }

@@ -150,7 +150,7 @@ void UnalignedCheckpoints::upload(HeldSnapshot snapshot) {
 Result<void> UnalignedCheckpoints::restore(std::vector<TaskState>& states, uint64_t checkpoint) {
   CHECK(!held_ && overtaken_ == 0 && !replaying(), "data in flight is restored into a task that has run");
   Result<ChannelState> in_flight = take_channel_state(states, checkpoint);
-  if (!in_flight) return tl::unexpected(in_flight.error());
+  if (!in_flight) return std::unexpected(in_flight.error());
   if (const StoredTotals totals = totals_of(*in_flight); totals.records != 0)
     context_.report(
         kInFlightData(checkpoint, context_.number(), totals.records, totals.bytes * config_.weight.record_bytes()), 1);

@@ -337,7 +337,7 @@ class PythonLoader {
   explicit PythonLoader(config::Properties& environment) : environment_(environment) {}
 
   Result<void> add(const config::TextFile& file) {
-    return python_statements(file).map([&](std::vector<PythonStatement> statements) {
+    return python_statements(file).transform([&](std::vector<PythonStatement> statements) {
       modules_.push_back({&file, file.base.substr(0, file.base.rfind('.')), std::move(statements)});
     });
   }
@@ -390,7 +390,7 @@ class PythonLoader {
 Result<PythonProgram> read_python_program(const std::vector<config::TextFile>& files, config::Properties& environment) {
   PythonLoader loader(environment);
   for (const config::TextFile& file : files)
-    if (const Result<void> added = loader.add(file); !added) return tl::unexpected(added.error());
+    if (const Result<void> added = loader.add(file); !added) return std::unexpected(added.error());
   PythonProgram program = loader.run();
   for (const auto& [name, names] : program.objects)
     if (names.size() >= limits::kScenarioValues)

@@ -70,7 +70,7 @@ class Generators {
   }
 
  private:
-  static Typed wrong(std::string message) { return tl::unexpected(std::move(message)); }
+  static Typed wrong(std::string message) { return std::unexpected(std::move(message)); }
 
   Term input(GeneratorInput what) {
     inputs_.push_back(std::move(what));
@@ -190,7 +190,7 @@ std::optional<engine::ExpressionError> add_column(const engine::NamedText& item,
 
 }  // namespace
 
-tl::expected<ColumnPlan, engine::SettingError> plan_columns(const WorkloadSpec& spec, const SourceKeys& keys) {
+std::expected<ColumnPlan, engine::SettingError> plan_columns(const WorkloadSpec& spec, const SourceKeys& keys) {
   ColumnPlan plan;
   Generators generators(spec.columns.size(), keys, plan.inputs);
   const engine::ExtraFunctions call = [&](const std::string& name, const std::vector<Term>& arguments) {
@@ -200,7 +200,7 @@ tl::expected<ColumnPlan, engine::SettingError> plan_columns(const WorkloadSpec& 
     plan.schema.key = {file_columns_of(spec)[*key].column.name};
   for (size_t i = 0; i < spec.columns.size(); ++i)
     if (auto error = add_column(engine::split_name(spec.columns[i]), !spec.file.empty(), call, plan))
-      return tl::unexpected(engine::SettingError{std::move(error->message), "columns", i, error->offset});
+      return std::unexpected(engine::SettingError{std::move(error->message), "columns", i, error->offset});
   return plan;
 }
 

@@ -34,7 +34,7 @@ struct ColumnPlan {
 };
 
 /// SettingError::item is the index of the wrong column.
-tl::expected<ColumnPlan, engine::SettingError> plan_columns(const WorkloadSpec& spec, const SourceKeys& keys);
+std::expected<ColumnPlan, engine::SettingError> plan_columns(const WorkloadSpec& spec, const SourceKeys& keys);
 
 /// The columns of a valid workload that are read from its file.
 std::vector<FileColumn> file_columns_of(const WorkloadSpec& spec);

@@ -58,7 +58,7 @@ class TableBuilder {
 
   EventTable build(const OpenEvents& open) {
     if (spec_.decimals > uint32_t{kMostDecimals})
-      return reject(0, invalid(fmt::format("workload.decimals must be 0 to {}", kMostDecimals)).value());
+      return reject(0, invalid(fmt::format("workload.decimals must be 0 to {}", kMostDecimals)).error());
     Result<records::StreamPointer> stream = open();
     if (!stream) return reject(0, stream.error());
     const auto reader = records::Reader::open(std::move(*stream), options_);
@@ -78,7 +78,7 @@ class TableBuilder {
              fmt::format("{}{} more lines cannot be read", gave_up() ? "at least " : "", bad_lines_ - kListedBadLines));
     if (bad_lines_ > 0 && spec_.bad_lines == "fail") return {.problems = std::move(table_.problems)};
     if (table_.events.empty())
-      return reject(0, invalid(bad_lines_ > 0 ? "no line can be read" : "the file has no events").value());
+      return reject(0, invalid(bad_lines_ > 0 ? "no line can be read" : "the file has no events").error());
     merged_ = std::ranges::count(info.columns, kPartitionField) != 0 && merge_dumped_partitions(table_, options_, open);
     add_warnings(info);
     describe(info);
@@ -107,14 +107,14 @@ class TableBuilder {
   Result<void> read_records(records::Reader& reader) {
     for (records::Record record; !gave_up();) {
       const Result<bool> more = reader.next(record);
-      if (!more) return tl::unexpected(more.error());
+      if (!more) return std::unexpected(more.error());
       if (!*more) break;
       if (table_.events.size() == limits::kEventFileRecords)
         return invalid(fmt::format("the file has more than the limit of {} events", limits::kEventFileRecords));
       if (reader.info().bytes > limits::kEventFileBytes)
         return invalid(fmt::format("the file is larger than the limit of {} GiB", limits::kEventFileBytes >> 30));
       if (!record.problem.empty())
-        bad_line(record.line, invalid(std::string(record.problem)).value());
+        bad_line(record.line, invalid(std::string(record.problem)).error());
       else if (record.tombstone)
         ++tombstones_;
       else if (const Result<void> added = add(record); !added)
@@ -135,15 +135,15 @@ class TableBuilder {
     return !table_.missing.empty();
   }
 
-  tl::unexpected<Error> in_field(size_t field, const Error& error) const {
+  std::unexpected<Error> in_field(size_t field, const Error& error) const {
     return invalid(fmt::format("{}: {}", escape::excerpt(options_.fields[field]), error.message), error.hint);
   }
-  tl::unexpected<Error> unusable(size_t field, Field::Kind kind) const {
+  std::unexpected<Error> unusable(size_t field, Field::Kind kind) const {
     return in_field(field,
                     invalid(kind == Field::Kind::kMissing ? "the field is missing"
                             : kind == Field::Kind::kNull  ? "the field is null"
                                                           : "the field is an object or an array, not a single value")
-                        .value());
+                        .error());
   }
 
   /// Key, time and perhaps value come before the fields of the columns.
@@ -239,12 +239,12 @@ class TableBuilder {
           table_.fields[kept * table_.fields_per_event + field] = table_.fields[i * table_.fields_per_event + field];
         table_.events[kept++] = event;
       } else if (!scaled_to(records::rounded_to(values_[i], 0), 0)) {
-        bad_line(event.line, in_field(2, invalid("the value does not fit in 64 bits").value()).value());
+        bad_line(event.line, in_field(2, invalid("the value does not fit in 64 bits").error()).error());
       } else {
         const std::string message = fmt::format("the value does not fit in 64 bits with the {} that line {} has",
                                                 quantity(table_.decimals, "decimal place"), finest_line);
         bad_line(event.line,
-                 in_field(2, invalid(message, "set workload.decimals to round to fewer places").value()).value());
+                 in_field(2, invalid(message, "set workload.decimals to round to fewer places").error()).error());
       }
     }
     table_.events.resize(kept);
@@ -253,7 +253,7 @@ class TableBuilder {
   void add_warnings(const records::FileInfo& info) {
     for (const records::Warning& warning : info.warnings) report(warning.line, warning.message, warning.hint);
     if (const Error& doubt = columns_->times.doubt(); !doubt.message.empty())
-      report(0, in_field(1, doubt).value().message, doubt.hint);
+      report(0, in_field(1, doubt).error().message, doubt.hint);
     std::ranges::move(find_outliers(spec_.file, table_.events), std::back_inserter(table_.problems));
   }
 

@@ -28,7 +28,7 @@ Result<int64_t> FieldParser::parse(const records::Field& field) {
 
 Result<int64_t> FieldParser::parse_number(std::string_view text) {
   const Result<Decimal> number = numbers_.parse(text);
-  if (!number) return tl::unexpected(number.error());
+  if (!number) return std::unexpected(number.error());
   if (column_.type == engine::ColumnType::kInteger && number->decimals > 0)
     return records::invalid(fmt::format("'{}' is not an integer", escape::excerpt(text)),
                             fmt::format("declare the column {} as decimal({})", column_.name, number->decimals));

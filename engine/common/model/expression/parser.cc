@@ -32,10 +32,10 @@ class ExpressionParser {
   ExpressionParser(std::vector<Token> tokens, const Schema& schema, const ExtraFunctions& extra)
       : tokens_(std::move(tokens)), schema_(schema), extra_(extra) {}
 
-  tl::expected<Term, ExpressionError> parse() {
+  std::expected<Term, ExpressionError> parse() {
     Term term = disjunction();
     if (peek().kind != Token::Kind::kEnd) expected("an operator or the end of the expression");
-    if (error_) return tl::unexpected(std::move(*error_));
+    if (error_) return std::unexpected(std::move(*error_));
     return term;
   }
 
@@ -221,21 +221,21 @@ class ExpressionParser {
 
 }  // namespace
 
-tl::expected<Term, ExpressionError> parse_expression(std::string_view text, const Schema& schema,
-                                                     const ExtraFunctions& extra) {
+std::expected<Term, ExpressionError> parse_expression(std::string_view text, const Schema& schema,
+                                                      const ExtraFunctions& extra) {
   auto tokens = tokenize(text);
-  if (!tokens) return tl::unexpected(std::move(tokens.error()));
+  if (!tokens) return std::unexpected(std::move(tokens.error()));
   return ExpressionParser(std::move(*tokens), schema, extra).parse();
 }
 
-tl::expected<Term, ExpressionError> parse_expression(std::string_view text, const Schema& schema) {
+std::expected<Term, ExpressionError> parse_expression(std::string_view text, const Schema& schema) {
   return parse_expression(text, schema, {});
 }
 
-tl::expected<Term, ExpressionError> parse_condition(std::string_view text, const Schema& schema) {
+std::expected<Term, ExpressionError> parse_condition(std::string_view text, const Schema& schema) {
   auto term = parse_expression(text, schema);
   if (!term || term->type == ColumnType::kBoolean) return term;
-  return tl::unexpected(ExpressionError{
+  return std::unexpected(ExpressionError{
       0, fmt::format("expected a condition such as amount > 100, but this is {}", typing::described(*term))});
 }
 

@@ -2,11 +2,11 @@
 #pragma once
 
 #include <cstdint>
+#include <expected>
 #include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
-#include <tl/expected.hpp>
 #include <vector>
 
 #include "engine/common/model/record/schema.h"
@@ -59,14 +59,14 @@ struct ExpressionError {
 };
 
 /// Names may contain dots, so a join can offer `payments.amount` by naming the columns of `schema` that way.
-tl::expected<Term, ExpressionError> parse_expression(std::string_view text, const Schema& schema);
+std::expected<Term, ExpressionError> parse_expression(std::string_view text, const Schema& schema);
 /// Functions beside the built-in ones: the term of a call or what is wrong with it; nothing for an unknown name.
-using ExtraFunctions = std::function<std::optional<tl::expected<Term, std::string>>(
+using ExtraFunctions = std::function<std::optional<std::expected<Term, std::string>>(
     const std::string& name, const std::vector<Term>& arguments)>;
-tl::expected<Term, ExpressionError> parse_expression(std::string_view text, const Schema& schema,
-                                                     const ExtraFunctions& extra);
+std::expected<Term, ExpressionError> parse_expression(std::string_view text, const Schema& schema,
+                                                      const ExtraFunctions& extra);
 /// The same, for an expression that must be boolean.
-tl::expected<Term, ExpressionError> parse_condition(std::string_view text, const Schema& schema);
+std::expected<Term, ExpressionError> parse_condition(std::string_view text, const Schema& schema);
 
 /// An item of a list such as [card, fee = amount * 0.02].
 struct NamedText {

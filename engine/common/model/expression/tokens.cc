@@ -40,17 +40,17 @@ std::string unexpected_character(char c) {
 
 }  // namespace
 
-tl::expected<std::vector<Token>, ExpressionError> tokenize(std::string_view text) {
+std::expected<std::vector<Token>, ExpressionError> tokenize(std::string_view text) {
   std::vector<Token> tokens;
   for (size_t at = skip_while(text, 0, is_blank); at < text.size(); at = skip_while(text, at, is_blank)) {
     const size_t start = at;
     const char c = text[at];
     const std::string_view pair = text.substr(at, 2);
     if (tokens.size() == kMaxTokens)
-      return tl::unexpected(ExpressionError{at, fmt::format("an expression has at most {} tokens", kMaxTokens)});
+      return std::unexpected(ExpressionError{at, fmt::format("an expression has at most {} tokens", kMaxTokens)});
     if (c == '\'' || c == '"') {
       std::optional<std::string> content = take_quoted(text, at);
-      if (!content) return tl::unexpected(ExpressionError{start, "this text has no closing quote"});
+      if (!content) return std::unexpected(ExpressionError{start, "this text has no closing quote"});
       tokens.push_back({Token::Kind::kText, std::move(*content), start});
       continue;
     }
@@ -63,7 +63,7 @@ tl::expected<std::vector<Token>, ExpressionError> tokenize(std::string_view text
     } else if (std::string_view("+-*/%=<>(),").find(c) != std::string_view::npos) {
       ++at;
     } else {
-      return tl::unexpected(ExpressionError{at, unexpected_character(c)});
+      return std::unexpected(ExpressionError{at, unexpected_character(c)});
     }
     tokens.push_back({kind, std::string(text.substr(start, at - start)), start});
   }

@@ -17,6 +17,6 @@ struct Token {
 };
 
 /// The last token is kEnd.
-tl::expected<std::vector<Token>, ExpressionError> tokenize(std::string_view text);
+std::expected<std::vector<Token>, ExpressionError> tokenize(std::string_view text);
 
 }  // namespace wavetank::engine

@@ -21,8 +21,8 @@ bool is_ordered(const Term& term) { return term.type != ColumnType::kText && ter
 bool has_type(const Term& term, ColumnType type) { return term.type == type || is_null_literal(term); }
 
 template <class... Arguments>
-tl::unexpected<std::string> type_error(fmt::format_string<Arguments...> format, Arguments&&... arguments) {
-  return tl::unexpected(fmt::format(format, std::forward<Arguments>(arguments)...));
+std::unexpected<std::string> type_error(fmt::format_string<Arguments...> format, Arguments&&... arguments) {
+  return std::unexpected(fmt::format(format, std::forward<Arguments>(arguments)...));
 }
 
 Term converted(Term term, ColumnType type, int scale) {
@@ -35,7 +35,7 @@ Term converted(Term term, ColumnType type, int scale) {
 
 /// One operation on operands of a common type.
 Typed uniform_term(Operation operation, std::vector<Term> operands, std::string_view what) {
-  if (auto unified = unify(operands, what); !unified) return tl::unexpected(unified.error());
+  if (auto unified = unify(operands, what); !unified) return std::unexpected(unified.error());
   const ColumnType type = operands.front().type;
   const int scale = operands.front().scale;
   return make_term(operation, type, scale, std::move(operands));
@@ -75,7 +75,7 @@ std::optional<ColumnType> time_arithmetic(char symbol, ColumnType left, ColumnTy
 /// least, greatest and coalesce take two operands; more are nested.
 Typed nested(Operation operation, std::string_view name, std::vector<Term> arguments) {
   if (auto unified = unify(arguments, fmt::format("the arguments of {}", name)); !unified)
-    return tl::unexpected(unified.error());
+    return std::unexpected(unified.error());
   Term result = std::move(arguments.front());
   if (operation != Operation::kCoalesce && !is_ordered(result))
     return type_error("{} needs numbers, times or durations, not {}", name, described(result));
@@ -154,7 +154,7 @@ std::string described(const Term& term) {
   return (term.type == ColumnType::kInteger ? "an " : "a ") + type_name(term.type);
 }
 
-tl::expected<void, std::string> unify(std::vector<Term>& terms, std::string_view what) {
+std::expected<void, std::string> unify(std::vector<Term>& terms, std::string_view what) {
   const auto first = std::ranges::find_if_not(terms, is_null_literal);
   if (first == terms.end()) return {};
   ColumnType type = first->type;
@@ -188,7 +188,7 @@ Typed comparison(std::string_view symbol, Term left, Term right) {
     return type_error("a comparison with null is never true; use 'is null' or 'is not null'");
   std::vector<Term> operands{std::move(left), std::move(right)};
   if (auto unified = unify(operands, fmt::format("both sides of '{}'", symbol)); !unified)
-    return tl::unexpected(unified.error());
+    return std::unexpected(unified.error());
   const bool equality = symbol == "=" || symbol == "==" || symbol == "!=" || symbol == "<>";
   if (!equality && !is_ordered(operands.front()))
     return type_error("{} has no order; compare it with =, != or in", described(operands.front()));
@@ -217,7 +217,7 @@ Typed negative(Term operand) {
 
 Typed membership(std::vector<Term> operands) {
   if (auto unified = unify(operands, "the value and the list of 'in'"); !unified)
-    return tl::unexpected(unified.error());
+    return std::unexpected(unified.error());
   for (const Term& item : std::span(operands).subspan(1))
     if (item.operation != Operation::kLiteral || item.value == kNull)
       return type_error("the list of 'in' must consist of constants other than null");

@@ -9,7 +9,7 @@
 
 namespace wavetank::engine::typing {
 
-using Typed = tl::expected<Term, std::string>;
+using Typed = std::expected<Term, std::string>;
 
 Term literal(ColumnType type, int64_t value, int scale = 0);
 Term make_term(Operation operation, ColumnType type, int scale, std::vector<Term> operands);
@@ -17,7 +17,7 @@ Term make_term(Operation operation, ColumnType type, int scale, std::vector<Term
 std::string described(const Term& term);
 
 /// Converts all terms to one type and scale. The literal null fits every type.
-tl::expected<void, std::string> unify(std::vector<Term>& terms, std::string_view what);
+std::expected<void, std::string> unify(std::vector<Term>& terms, std::string_view what);
 
 /// `symbol` is one of + - * / %.
 Typed arithmetic(char symbol, Term left, Term right);

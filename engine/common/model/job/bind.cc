@@ -64,12 +64,12 @@ BoundSchema common_input(const VertexSpec& vertex) {
   for (size_t i = 1; i < vertex.input_schemas.size(); ++i) {
     const Schema& other = vertex.input_schemas[i];
     if (other.columns != common.columns)
-      return tl::unexpected(SettingError{
+      return std::unexpected(SettingError{
           fmt::format("its inputs must have the same columns in the same order, but '{}' has {} and '{}' has {}; use "
                       "select to make them match",
                       vertex.inputs.front(), column_list(common), vertex.inputs[i], column_list(other))});
     if (other.key != common.key)
-      return tl::unexpected(SettingError{
+      return std::unexpected(SettingError{
           fmt::format("its inputs '{}' and '{}' are keyed by different columns; use the same key_by for both",
                       vertex.inputs.front(), vertex.inputs[i])});
   }

@@ -206,7 +206,7 @@ Result<Bytes> AsyncLookup::merged(const std::vector<Bytes>& states) const {
   LookupState all;
   for (const Bytes& bytes : states) {
     const auto state = decode<LookupState>(bytes);
-    if (!state) return tl::unexpected(state.error());
+    if (!state) return std::unexpected(state.error());
     all.checkpoint = state->checkpoint;
     all.after_barrier.insert(all.after_barrier.end(), state->after_barrier.begin(), state->after_barrier.end());
     all.rows.insert(all.rows.end(), state->rows.begin(), state->rows.end());
@@ -216,7 +216,7 @@ Result<Bytes> AsyncLookup::merged(const std::vector<Bytes>& states) const {
 
 Result<void> AsyncLookup::restore(const Bytes& bytes) {
   const auto state = decode<LookupState>(bytes);
-  if (!state) return tl::unexpected(state.error());
+  if (!state) return std::unexpected(state.error());
   const size_t count = state->after_barrier.size();
   if (count > calls_.size() && free_.size() == calls_.size()) grow_to(count);
   if (count > free_.size() || state->rows.size() != count * row_slots(rows_.width()))

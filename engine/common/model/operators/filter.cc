@@ -43,7 +43,7 @@ BoundSchema bind_filter(const VertexSpec& vertex) {
   BoundSchema schema = common_input(vertex);
   if (!schema || !has_condition(vertex)) return schema;
   const auto condition = parse_condition(settings_as<FilterSettings>(filter_options(), vertex.settings).where, *schema);
-  if (!condition) return tl::unexpected(SettingError{condition.error().message, "where", 0, condition.error().offset});
+  if (!condition) return std::unexpected(SettingError{condition.error().message, "where", 0, condition.error().offset});
   return schema;
 }
 

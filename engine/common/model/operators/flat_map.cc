@@ -40,14 +40,14 @@ BoundSchema bind_flat_map(const VertexSpec& vertex) {
   if (!schema) return schema;
   const auto settings = settings_as<FlatMapSettings>(flat_map_options(), vertex.settings);
   const auto count = parse_expression(settings.count, *schema);
-  if (!count) return tl::unexpected(SettingError{count.error().message, "count", 0, count.error().offset});
+  if (!count) return std::unexpected(SettingError{count.error().message, "count", 0, count.error().offset});
   if (count->type != ColumnType::kInteger)
-    return tl::unexpected(SettingError{
+    return std::unexpected(SettingError{
         fmt::format("count must be an integer, but has the type {}", type_name(count->type, count->scale)), "count"});
   if (count->operation == Operation::kLiteral && count->value > FlatMapSettings::kMaxCopies)
-    return tl::unexpected(SettingError{fmt::format("count must be at most {}", FlatMapSettings::kMaxCopies), "count"});
+    return std::unexpected(SettingError{fmt::format("count must be at most {}", FlatMapSettings::kMaxCopies), "count"});
   if (const Result<void> added = schema->add({settings.index}); !added)
-    return tl::unexpected(SettingError{"index: " + added.error().message, "index"});
+    return std::unexpected(SettingError{"index: " + added.error().message, "index"});
   return schema;
 }
 

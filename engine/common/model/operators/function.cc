@@ -30,7 +30,7 @@ BoundSchema bind_function(const VertexSpec& vertex) {
   const std::string poison = function_settings(vertex).poison;
   if (!input || poison.empty()) return input;
   if (const auto term = parse_condition(poison, *input); !term)
-    return tl::unexpected(SettingError{term.error().message, "poison", 0, term.error().offset});
+    return std::unexpected(SettingError{term.error().message, "poison", 0, term.error().offset});
   return input;
 }
 

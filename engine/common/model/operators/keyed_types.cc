@@ -144,8 +144,8 @@ Result<void> add_window_bounds(Schema& schema) {
   return schema.add({"window_end", ColumnType::kTime});
 }
 
-tl::expected<AggregateLayout, SettingError> aggregate_layout(const Schema& input, const AggregateSettings& settings,
-                                                             bool windowed) {
+std::expected<AggregateLayout, SettingError> aggregate_layout(const Schema& input, const AggregateSettings& settings,
+                                                              bool windowed) {
   AggregateLayout layout;
   layout.schema.value_scale = input.value_scale;
   const AggregateFunction of_value = aggregate_named(settings.aggregate).value_or(AggregateFunction::kSum);
@@ -165,21 +165,21 @@ tl::expected<AggregateLayout, SettingError> aggregate_layout(const Schema& input
   if (windowed) {
     layout.bounds = kHeadSlots + layout.schema.width();
     if (const Result<void> added = add_window_bounds(layout.schema); !added)
-      return tl::unexpected(SettingError{added.error().message});
+      return std::unexpected(SettingError{added.error().message});
   }
   for (size_t item = 0; item < settings.aggregates.size(); ++item)
     if (std::optional<SettingError> error = add_aggregate(settings.aggregates[item], input, layout)) {
       error->item = item;
-      return tl::unexpected(std::move(*error));
+      return std::unexpected(std::move(*error));
     }
   return layout;
 }
 
 BoundSchema bind_aggregates(const VertexSpec& vertex, const AggregateSettings& settings, bool windowed) {
   const BoundSchema input = common_input(vertex);
-  if (!input) return tl::unexpected(input.error());
+  if (!input) return std::unexpected(input.error());
   auto layout = aggregate_layout(*input, settings, windowed);
-  if (!layout) return tl::unexpected(std::move(layout.error()));
+  if (!layout) return std::unexpected(std::move(layout.error()));
   return std::move(layout->schema);
 }
 
@@ -188,14 +188,14 @@ Option join_type_option() {
       .one_of({"inner", "left"});
 }
 
-tl::expected<JoinLayout, SettingError> join_layout(const VertexSpec& vertex, int decimals) {
+std::expected<JoinLayout, SettingError> join_layout(const VertexSpec& vertex, int decimals) {
   const Schema left = vertex.input_schema(0, decimals);
   const Schema right = vertex.input_schema(1, decimals);
   const std::vector<ColumnRef> left_key = key_columns_of(left);
   const std::vector<ColumnRef> right_key = key_columns_of(right);
   const bool both_named = !left_key.empty() && !right_key.empty();
   if (both_named && key_signature(left_key) != key_signature(right_key))
-    return tl::unexpected(SettingError{
+    return std::unexpected(SettingError{
         fmt::format("the keys of its inputs must have the same types, but '{}' is keyed by ({}) and '{}' by ({})",
                     vertex.inputs[0], key_signature(left_key), vertex.inputs[1], key_signature(right_key))});
 
@@ -214,7 +214,7 @@ tl::expected<JoinLayout, SettingError> join_layout(const VertexSpec& vertex, int
     } else {
       if (layout.schema.find(column.name)) column.name = prefix + column.name;
       if (const Result<void> added = layout.schema.add(column); !added)
-        return tl::unexpected(SettingError{added.error().message + "; rename or remove columns before the join"});
+        return std::unexpected(SettingError{added.error().message + "; rename or remove columns before the join"});
       layout.right_slots.push_back(slot);
     }
     if (part == right_key.size()) continue;
@@ -226,7 +226,7 @@ tl::expected<JoinLayout, SettingError> join_layout(const VertexSpec& vertex, int
 
 BoundSchema bind_join(const VertexSpec& vertex) {
   auto layout = join_layout(vertex, vertex.schema.value_scale);
-  if (!layout) return tl::unexpected(std::move(layout.error()));
+  if (!layout) return std::unexpected(std::move(layout.error()));
   return std::move(layout->schema);
 }
 

@@ -82,8 +82,8 @@ struct AggregateLayout {
   std::vector<AggregateCall> calls;  ///< for the value, the key columns (their minimum) and the aggregates
   uint32_t bounds = 0;               ///< the slot of window_start, which window_end follows; 0: there are none
 };
-tl::expected<AggregateLayout, SettingError> aggregate_layout(const Schema& input, const AggregateSettings& settings,
-                                                             bool windowed);
+std::expected<AggregateLayout, SettingError> aggregate_layout(const Schema& input, const AggregateSettings& settings,
+                                                              bool windowed);
 /// VertexType::bind of an aggregating type.
 BoundSchema bind_aggregates(const VertexSpec& vertex, const AggregateSettings& settings, bool windowed);
 
@@ -140,7 +140,7 @@ struct JoinLayout {
   std::vector<uint32_t> right_key_slots;   ///< a right row with null in one of them matches nothing
   std::vector<uint32_t> merged_key_slots;  ///< for each of these: its slot in a result
 };
-tl::expected<JoinLayout, SettingError> join_layout(const VertexSpec& vertex, int decimals);
+std::expected<JoinLayout, SettingError> join_layout(const VertexSpec& vertex, int decimals);
 /// VertexType::bind of a join that adds no columns.
 BoundSchema bind_join(const VertexSpec& vertex);
 

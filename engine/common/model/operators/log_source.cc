@@ -48,7 +48,7 @@ BoundSchema bind_source(const VertexSpec& vertex) {
   const auto settings = source_settings(vertex);
   if (const std::string& by = settings.partition_by; !settings.may_be_by_key() && by != "round_robin")
     if (const std::optional<ColumnRef> column = schema.find(by); !column || column->slot < kHeadSlots)
-      return tl::unexpected(SettingError{
+      return std::unexpected(SettingError{
           fmt::format("partition_by must be key, round_robin or a column of the source, and '{0}' is not in "
                       "workload.columns; a file's field is declared there as `{0}: integer` or `{0}: text`",
                       by),
@@ -56,10 +56,10 @@ BoundSchema bind_source(const VertexSpec& vertex) {
   if (!settings.captures_changes()) return schema;
   if (const std::optional<ColumnRef> own = schema.find("op")) {
     if (own->column.type == ColumnType::kText) return schema;
-    return tl::unexpected(SettingError{"the column 'op' must be text: read, insert, update or delete", "cdc"});
+    return std::unexpected(SettingError{"the column 'op' must be text: read, insert, update or delete", "cdc"});
   }
   if (const Result<void> added = schema.add({"op", ColumnType::kText}); !added)
-    return tl::unexpected(SettingError{added.error().message, "cdc"});
+    return std::unexpected(SettingError{added.error().message, "cdc"});
   return schema;
 }
 

@@ -58,9 +58,9 @@ BoundSchema bind_lookup(const VertexSpec& vertex) {
   BoundSchema schema = common_input(vertex);
   if (!schema) return schema;
   const LookupSettings settings = lookup_settings(vertex);
-  if (!schema->find(settings.by)) return tl::unexpected(SettingError{schema->unknown(settings.by), "by"});
+  if (!schema->find(settings.by)) return std::unexpected(SettingError{schema->unknown(settings.by), "by"});
   if (const Result<void> added = schema->add({settings.into}); !added)
-    return tl::unexpected(SettingError{added.error().message, "into"});
+    return std::unexpected(SettingError{added.error().message, "into"});
   return schema;
 }
 

@@ -27,16 +27,16 @@ Term column_term(const Column& column, size_t index) {
 }
 
 /// Adds the column of one item, or replaces the one of that name. Returns its index.
-tl::expected<size_t, ExpressionError> project(const std::string& item, const std::string& type, const Schema& input,
-                                              Projection& projection) {
+std::expected<size_t, ExpressionError> project(const std::string& item, const std::string& type, const Schema& input,
+                                               Projection& projection) {
   NamedText named = split_name(item);
   auto term = parse_expression(named.text, input);
-  if (!term) return tl::unexpected(ExpressionError{named.offset + term.error().offset, term.error().message});
+  if (!term) return std::unexpected(ExpressionError{named.offset + term.error().offset, term.error().message});
   std::vector<Column>& columns = projection.output.columns;
   if (named.name.empty() && input.find(named.text)) named.name = named.text;
   if (named.name.empty() && type == "key_by" && projection.key_slots.empty()) named.name = "key";
   if (named.name.empty())
-    return tl::unexpected(ExpressionError{0, fmt::format("the result needs a name, as in NAME: {}", named.text)});
+    return std::unexpected(ExpressionError{0, fmt::format("the result needs a name, as in NAME: {}", named.text)});
   const auto index = static_cast<size_t>(std::ranges::find(columns, named.name, &Column::name) - columns.begin());
   if (index < columns.size() && type != "select") {
     columns[index] = term->as_column(named.name);
@@ -44,7 +44,7 @@ tl::expected<size_t, ExpressionError> project(const std::string& item, const std
     return index;
   }
   if (const Result<void> added = projection.output.add(term->as_column(named.name)); !added)
-    return tl::unexpected(ExpressionError{0, added.error().message});
+    return std::unexpected(ExpressionError{0, added.error().message});
   projection.terms.push_back(std::move(*term));
   return index;
 }
@@ -110,27 +110,27 @@ VertexType projection_type(const OptionTable& options, std::string_view summary,
           [](const VertexSpec& vertex) {
             return common_input(vertex)
                 .and_then([&](const Schema& input) { return projection_of(vertex, input); })
-                .map([](const Projection& projection) { return projection.output; });
+                .transform([](const Projection& projection) { return projection.output; });
           }};
 }
 
 }  // namespace
 
-tl::expected<Projection, SettingError> projection_of(const VertexSpec& vertex, const Schema& input) {
+std::expected<Projection, SettingError> projection_of(const VertexSpec& vertex, const Schema& input) {
   const auto items = settings_as<ProjectionSettings>(*type_of_vertex(vertex).options, vertex.settings).columns;
   if (items.empty() && vertex.type != "select")
-    return tl::unexpected(SettingError{vertex.type + " needs at least one column", "columns"});
+    return std::unexpected(SettingError{vertex.type + " needs at least one column", "columns"});
   Projection projection;
   if (vertex.type != "select") projection.output.columns = input.columns;
   for (size_t i = 0; i < projection.output.columns.size(); ++i)
     projection.terms.push_back(column_term(input.columns[i], i));
   for (size_t i = 0; i < items.size(); ++i) {
     const auto index = project(items[i], vertex.type, input, projection);
-    if (!index) return tl::unexpected(SettingError{index.error().message, "columns", i, index.error().offset});
+    if (!index) return std::unexpected(SettingError{index.error().message, "columns", i, index.error().offset});
     if (vertex.type != "key_by") continue;
     const std::string& name = projection.output.columns[*index].name;
     if (std::ranges::find(projection.output.key, name) != projection.output.key.end())
-      return tl::unexpected(SettingError{fmt::format("'{}' is listed twice", name), "columns", i});
+      return std::unexpected(SettingError{fmt::format("'{}' is listed twice", name), "columns", i});
     projection.key_slots.push_back(kHeadSlots + static_cast<uint32_t>(*index));
     projection.output.key.push_back(name);
   }

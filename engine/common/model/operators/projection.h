@@ -15,7 +15,7 @@ struct Projection {
   std::vector<Term> terms;          ///< over the input, one for each output column
   std::vector<uint32_t> key_slots;  ///< of the output, from which Record::key is computed; empty: the key stays
 };
-tl::expected<Projection, SettingError> projection_of(const VertexSpec& vertex, const Schema& input);
+std::expected<Projection, SettingError> projection_of(const VertexSpec& vertex, const Schema& input);
 
 VertexType compute_type();
 VertexType select_type();

@@ -79,7 +79,7 @@ BoundSchema bind_timeout(const VertexSpec& vertex) {
   BoundSchema schema = common_input(vertex);
   if (!schema) return schema;
   if (const Result<void> added = schema->add({"last_seen", ColumnType::kTime}); !added)
-    return tl::unexpected(SettingError{added.error().message});
+    return std::unexpected(SettingError{added.error().message});
   return schema;
 }
 

@@ -135,14 +135,14 @@ BoundSchema bind_top_n(const VertexSpec& vertex) {
   if (!schema) return schema;
   const auto settings = settings_from<TopNSettings>(vertex);
   const std::optional<ColumnRef> by = schema->find(settings.by);
-  if (!by) return tl::unexpected(SettingError{schema->unknown(settings.by), "by"});
+  if (!by) return std::unexpected(SettingError{schema->unknown(settings.by), "by"});
   if (by->column.type == ColumnType::kText)
-    return tl::unexpected(SettingError{fmt::format("'{}' is text, which has no order", settings.by), "by"});
+    return std::unexpected(SettingError{fmt::format("'{}' is text, which has no order", settings.by), "by"});
   if (by->slot == kTimeSlot)
-    return tl::unexpected(SettingError{"to rank by event time, copy it first with compute: {at: time}", "by"});
+    return std::unexpected(SettingError{"to rank by event time, copy it first with compute: {at: time}", "by"});
   Result<void> added = settings.window > 0_s ? add_window_bounds(*schema) : Result<void>{};
   if (added) added = schema->add({"rank"});
-  if (!added) return tl::unexpected(SettingError{added.error().message});
+  if (!added) return std::unexpected(SettingError{added.error().message});
   return schema;
 }
 

@@ -48,7 +48,7 @@ struct SettingError {
 };
 
 /// The output schema of a vertex, or why it has none.
-using BoundSchema = tl::expected<Schema, SettingError>;
+using BoundSchema = std::expected<Schema, SettingError>;
 
 BOOST_DESCRIBE_STRUCT(VertexSpec, (), (name, kind, type, settings, inputs, parallelism))
 

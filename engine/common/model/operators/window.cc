@@ -222,7 +222,7 @@ Result<void> WindowOperator::restore_changes(const Bytes& bytes, KeyGroupRange r
 
 Result<void> WindowOperator::restore(const Bytes& bytes, KeyGroupRange range) {
   auto decoded = decode<Snapshot>(bytes);
-  if (!decoded) return tl::unexpected(decoded.error());
+  if (!decoded) return std::unexpected(decoded.error());
   const auto& [state, entries] = *decoded;
   if (state.group_starts.size() != kSnapshotGroups + 1 || state.group_starts.back() != entries.size())
     return make_error(ErrorCode::kCorrupt, "the key groups of a window snapshot are inconsistent");

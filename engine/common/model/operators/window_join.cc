@@ -90,7 +90,7 @@ BoundSchema bind_window_join(const VertexSpec& vertex) {
   BoundSchema schema = bind_join(vertex);
   if (!schema) return schema;
   if (const Result<void> added = add_window_bounds(*schema); !added)
-    return tl::unexpected(SettingError{added.error().message});
+    return std::unexpected(SettingError{added.error().message});
   return schema;
 }
 

@@ -74,7 +74,7 @@ struct TestJob {
 
   Result<Mapping> try_import(const std::vector<std::string>& settings = {}) const {
     const Result<FlinkJob> job = read_job(answers(), "ab");
-    return job ? map_job(*job, settings) : tl::unexpected(job.error());
+    return job ? map_job(*job, settings) : std::unexpected(job.error());
   }
   Mapping imported(const std::vector<std::string>& settings = {}) const {
     const Result<Mapping> mapping = try_import(settings);
