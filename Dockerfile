@@ -2,6 +2,7 @@
 ARG BASE=debian:12
 
 FROM ${BASE} AS build
+COPY --from=mambaorg/micromamba:2 /bin/micromamba /usr/local/bin/
 COPY . /src
 RUN /src/dev package --quick
 

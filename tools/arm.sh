@@ -1,7 +1,8 @@
 # `./dev arm`: builds the program for 64-bit Arm, and compares its digests under QEMU.
 # shellcheck disable=SC2154 # ./dev and the other files of tools/ set the shared variables
 
-arm_packages=(mmdebstrap g++-aarch64-linux-gnu qemu-user-static)
+arm_packages=(mmdebstrap qemu-user-static)
+arm_gcc_version=15 # conda-forge has no later cross compiler
 
 # The libraries to build with, as an arm64 system has them. They are only unpacked: this machine stays as it is.
 arm_libraries() {
@@ -15,6 +16,10 @@ arm_libraries() {
 compile_arm() {
   need "${packages[@]}" "${arm_packages[@]}" || return
   [[ -d build/arm64-system ]] || step "fetching libraries for arm64" arm_libraries || return 1
+  install_gcc "$toolchain/gcc-arm64" linux-aarch64 "$arm_gcc_version" || return 1
+  # Debian's is too old.
+  cp --remove-destination "$("$toolchain/gcc-arm64/bin/aarch64-conda-linux-gnu-g++" -print-file-name=libstdc++.so.6)" \
+    build/arm64-system/usr/lib/aarch64-linux-gnu || return 1
   if [[ ! -f build/arm64/build.ninja ]]; then
     step "configuring arm64" cmake -G Ninja -B build/arm64 --toolchain tools/cmake/arm64.cmake -D WAVETANK_JOIN=ON ||
       return 1

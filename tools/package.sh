@@ -3,7 +3,8 @@
 # shellcheck disable=SC2016 # mmdebstrap expands the variables in its hooks
 
 # What the self-contained program links in addition, and the tools that pack it.
-standalone_packages=(libjansson-dev liblz4-dev liblzma-dev libsasl2-dev libsnappy-dev dpkg-dev python3-wheel)
+standalone_packages=(libjansson-dev liblz4-dev liblzma-dev libsasl2-dev libsnappy-dev dpkg-dev)
+wheel_version=0.48.0
 
 # fetch_sources FOLDER NAME=VERSION…: unpacks Debian source packages, without changing the machine's apt settings.
 fetch_sources() (
@@ -39,8 +40,8 @@ pack_standalone() {
   step "fetching the sources of bundled libraries" configure_standalone || return 1
   compile release "the self-contained program" wavetank-standalone || return 1
   step "testing its catalogue" python3 tests/package/catalogue_test.py build/release/wavetank-standalone || return 1
-  step "packing the tarball and the wheel" /usr/bin/python3 cli/standalone/pack.py build/release build/package ||
-    return 1
+  with_python_library "wheel==$wheel_version" || return 1
+  step "packing the tarball and the wheel" python3 cli/standalone/pack.py build/release build/package || return 1
   if [[ $(this_release) == bookworm ]]; then
     step "checking that they run with glibc 2.$oldest_glibc" needs_no_newer_glibc build/release/wavetank-standalone
   else
@@ -84,15 +85,15 @@ try_package() {
   on_bare_system "$(this_release)" \
     --customize-hook='chroot "$1" sh -ec "apt-get install --yes --no-install-recommends /try/*.deb"' \
     "$(use_hook /usr/bin/wavetank "$1")" \
-    --customize-hook='chroot "$1" apt-get install --yes --no-install-recommends g++ cmake make' \
-    --customize-hook='chroot "$1" sh -ec "cd /tmp && cmake -S /usr/share/doc/wavetank/examples/paxos -B paxos &&
-      cmake --build paxos && ctest --test-dir paxos --no-tests=error"'
+    --customize-hook="copy-in $(command -v micromamba) /usr/local/bin" \
+    --customize-hook='copy-in tests/package/library.sh tools/toolchain.sh .python-version /try' \
+    --customize-hook='bash tests/package/enter.sh "$1" env HOME=/root bash /try/library.sh'
 }
 
 try_packages() {
   # shellcheck disable=SC2034 # step() reads `several`
   local digest release tarball status=0 several=yes
-  need mmdebstrap "${real_packages[@]}" && build_client java || return
+  need mmdebstrap && with_maven && build_client java || return
   digest=$(build/release/wavetank run smoke --seed 1 --failures '' | grep -oE '\b[0-9a-f]{32}\b') || return 1
   for release in $(printf '%s\n' "$(this_release)" trixie | uniq); do
     # Each trial keeps at most one core busy.

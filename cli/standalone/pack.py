@@ -17,7 +17,7 @@ GLIBC_LIBRARY = re.compile(r"(libc|libm|ld-linux[\w-]*)\.so\.\d")
 # In the program, but not in the link map: headers, and the libraries that are compiled from source.
 # Boost's licence requires no notice for object code.
 COMPILED_IN = {
-    "libcli11-dev", "libexpected-dev", "nlohmann-json3-dev",
+    "libcli11-dev", "nlohmann-json3-dev",
     "libfmt-dev", "libmuparser-dev", "libsimdjson-dev",
 }
 METADATA = """\
@@ -48,7 +48,8 @@ def required_glibc(program: Path) -> int:
 
 def bundled_packages(link_map: Path) -> list[str]:
     loaded = re.findall(r"^LOAD (/.+\.a)$", link_map.read_text(), re.MULTILINE)
-    archives = {path for name in loaded if not (path := Path(name).resolve()).is_relative_to(link_map.parent)}
+    # The others are Wavetank's own, and GCC's runtime, whose licence requires no notice.
+    archives = {path for name in loaded if (path := Path(name).resolve()).is_relative_to("/usr/lib")}
     owners = output_of("dpkg-query", "--search", *archives).splitlines()
     return sorted({line.split(":")[0] for line in owners} | COMPILED_IN)
 

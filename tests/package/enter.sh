@@ -16,4 +16,4 @@ exec unshare --mount --pid --fork -- bash -ec '
   mount -t proc proc proc
   if [[ -n ${ENTER_MOUNT-} ]]; then mount --bind "${ENTER_MOUNT%:*}" "${ENTER_MOUNT##*:}"; fi
   pivot_root . mnt
-  exec env -i PATH=/usr/sbin:/usr/bin "$@"' "$@"
+  exec env -i PATH=/usr/local/bin:/usr/sbin:/usr/bin "$@"' "$@"

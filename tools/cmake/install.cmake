@@ -1,4 +1,6 @@
 # What `cmake --install` puts where: the program, its catalogue with the schema, completion for three shells, a manual.
+# The Debian package has GCC's standard library in that folder.
+set_target_properties(wavetank PROPERTIES INSTALL_RPATH "$ORIGIN/../${CMAKE_INSTALL_LIBDIR}/wavetank")
 install(TARGETS wavetank)
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/scenarios/catalog DESTINATION ${CMAKE_INSTALL_DATADIR}/wavetank)
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/tests/catalog DESTINATION ${CMAKE_INSTALL_DATADIR}/wavetank
