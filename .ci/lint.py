@@ -14,6 +14,7 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[1]
 SHELL_SHEBANG = re.compile(rb"#!.*\b(ba)?sh\b")
+MYPY_OPTIONS = ["--strict", "--follow-imports=silent", "--cache-dir=build/mypy"]
 CONFLICT_MARKER = re.compile(rb"(?m)^(?:[<>|]{7} .*|={7})\r?$")
 
 
@@ -43,8 +44,8 @@ def is_shell(file: Path) -> bool:
         return SHELL_SHEBANG.match(stream.readline(200)) is not None
 
 
-def passes(command: list[str], files: list[Path]) -> bool:
-    print(f"{Path(command[0]).name}: {len(files)} files", flush=True)
+def passes(name: str, command: list[str], files: list[Path]) -> bool:
+    print(f"{name}: {len(files)} files", flush=True)
     return not files or subprocess.run([*command, *files], cwd=ROOT, check=False).returncode == 0
 
 
@@ -52,9 +53,9 @@ def check_scripts(ruff: str, files: list[Path]) -> bool:
     python = [file for file in files if file.suffix == ".py"]
     typed = [file for file in python if file.parts[0] != "tests"]
     results = [
-        passes([ruff, "check", "--no-cache", "--config", ".ci/ruff.toml"], python),
-        passes(["mypy", "--strict", "--follow-imports=silent", "--cache-dir=build/mypy"], typed),
-        passes(["shellcheck", "--shell=bash"], [file for file in files if is_shell(file)]),
+        passes("ruff", [ruff, "check", "--no-cache", "--config", ".ci/ruff.toml"], python),
+        passes("mypy", [sys.executable, "-m", "mypy", *MYPY_OPTIONS], typed),
+        passes("shellcheck", ["shellcheck", "--shell=bash"], [file for file in files if is_shell(file)]),
     ]
     return all(results)
 

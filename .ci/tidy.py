@@ -25,6 +25,7 @@ import tempfile
 from dataclasses import dataclass
 from pathlib import Path
 
+CLANG_TIDY = "clang-tidy-22"
 GROUP_LINES = 16000  # the headers are then a small part of the time, and two cores still get equal shares
 CACHE = Path(os.environ.get("XDG_CACHE_HOME", Path.home() / ".cache")) / "wavetank" / "tidy"
 INCLUDE = re.compile(r'^#include "([^"]+)"', re.MULTILINE)
@@ -55,7 +56,7 @@ def settings_by_source(build: Path) -> dict[str, Settings]:
     settings = {}
     for entry in json.loads((build / "compile_commands.json").read_text()):
         words = shlex.split(entry["command"])
-        while not words[0].endswith("clang++"):
+        while not words[0].endswith("clang++-22"):
             del words[0]  # ccache and its environment
         # -Og only overrides -O2, and makes no difference to clang-tidy.
         flags = tuple(word for word in words[1 : words.index("-o")] if word != "-Og")
@@ -154,7 +155,7 @@ def run_tidy(group: list[str], settings: Settings, build: Path) -> list[Finding]
         source.write_text("".join(f"{line}\n" for _, _, line in joined))
         for rules in settings.rules:
             shutil.copyfile(rules, root / rules)
-        command = ["clang-tidy", "--quiet", str(source), "--", *settings.flags, "-ferror-limit=0"]
+        command = [CLANG_TIDY, "--quiet", str(source), "--", *settings.flags, "-ferror-limit=0"]
         run = subprocess.run(command, cwd=settings.directory, capture_output=True, text=True, check=False)
     if run.returncode == 0:
         return []
@@ -190,7 +191,7 @@ def main(build: Path, jobs: int, files: list[str], since: str | None) -> int:
     unknown = [file for file in files if file not in settings]
     if unknown:
         sys.exit(f"no flags for {' '.join(unknown)}: is it built?")
-    version = subprocess.run(["clang-tidy", "--version"], capture_output=True, text=True, check=True).stdout
+    version = subprocess.run([CLANG_TIDY, "--version"], capture_output=True, text=True, check=True).stdout
     CACHE.mkdir(parents=True, exist_ok=True)
     entries = {file: cache_entry(file, settings[file], version) for file in files}
     same = unchanged_since(since) if since else set()

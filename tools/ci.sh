@@ -106,7 +106,7 @@ report_stages() {
 # Installs all that a test can ask for, so that from now on a skip is an error.
 prepare_ci() {
   need "${packages[@]}" "${checking_packages[@]}" "${page_packages[@]}" "${example_packages[@]}" \
-    "${optional_test_packages[@]}" && with_duckdb || return
+    "${optional_test_packages[@]}" && with_duckdb && with_java || return
   export WAVETANK_CI=yes
   mkdir -p build/ci
 }

@@ -45,7 +45,10 @@ enabled_supervisor_tests() {
 real_flink_kinds() {
   local venv=build/real/pyflink
   with_flink_jobs && need python3-venv || return
-  step "installing the oldest Flink" build/release/wavetank test --install-flink 1.17 || return 1
+  from_conda_forge "$toolchain/java-17" openjdk=17 || return 1
+  local -x JAVA_17_HOME=$toolchain/java-17/lib/jvm
+  step "installing the oldest Flink" env "JAVA_HOME=$JAVA_17_HOME" build/release/wavetank test --install-flink 1.17 || return 1
+  # On Debian's Python, because this PyFlink has no build for a later one.
   [[ -x $venv/bin/python ]] || step "creating an environment for PyFlink" /usr/bin/python3 -m venv "$venv" || return 1
   step "installing PyFlink" "$venv/bin/pip" install apache-flink==2.1.1 || return 1
   step "each kind of Flink job" python3 -B tests/tester/flink_kinds_test.py build/release/wavetank "$@"
@@ -127,7 +130,7 @@ real() {
   compile release "wavetank" wavetank || return 1
   local program=build/release/wavetank example status=0
   if [[ ${1-} == --applications ]]; then
-    step "building the example spark" mvn --batch-mode -f examples/real/spark/pom.xml compile dependency:copy-dependencies &&
+    step "building the example spark" build_with_libraries examples/real/spark &&
       step "a Spark query" "$program" test examples/real/spark/scenario.yaml --deterministic --failures '' || status=1
     for example in $(sample_in_full_check 2 examples/real/{stock/*,{spring-boot,postgres-http,outbox}/scenario}.yaml); do
       step "the application of $example" "$program" test "$example" --quick --failures '' || status=1

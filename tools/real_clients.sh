@@ -2,7 +2,7 @@
 # shellcheck disable=SC2154 # ./dev and the other files of tools/ set the shared variables
 
 # For the Go clients, which need a newer Go than Debian has.
-go_version=1.26.8
+go_version=1.27.5
 
 # Go's makers publish each release as a module, which any older Go can download and verify. A module has no executable
 # files, and the toolchain's own go.mod files are renamed in it.
@@ -30,8 +30,7 @@ with_go() {
 build_client() {
   local source=examples/clients/$1 libraries=build/client-libraries/$1 label="building $1"
   if [[ -f $source/pom.xml ]]; then
-    rm -rf "$source/build/dependency" # may hold another version
-    step "$label" mvn --batch-mode -f "$source/pom.xml" compile dependency:copy-dependencies
+    step "$label" build_with_libraries "$source"
   elif [[ -f $source/go.mod ]]; then
     with_go && step "$label" go build -C "$source" -buildvcs=false -o build/payments
   elif [[ -f $source/package.json ]]; then

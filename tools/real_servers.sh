@@ -1,13 +1,6 @@
 # `./dev real --servers`: checks that third-party servers repeat exactly in virtual time.
 # shellcheck disable=SC2154 # ./dev and the other files of tools/ set the shared variables
 
-# from_conda_forge FOLDER PACKAGE…
-from_conda_forge() {
-  [[ -d $1/bin ]] && return
-  command -v micromamba >/dev/null || { say "Install micromamba, to get ${*:2}." >&2; return 1; }
-  step "installing ${*:2}" micromamba create -y -p "$1" --override-channels -c conda-forge "${@:2}"
-}
-
 # The build writes beside its project, so it gets a copy.
 build_dotnet_echo() (
   export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_SYSTEM_GLOBALIZATION_INVARIANT=1
@@ -32,7 +25,7 @@ with_servers() {
 
 real_servers() {
   local -x WAVETANK_SERVERS=$PWD/build/real/servers PATH=$PATH:/usr/sbin
-  need "${packages[@]}" "${real_packages[@]}" curl && with_servers || return
+  need "${packages[@]}" curl && with_maven && with_servers || return
   compile release "the supervisor's tests" supervisor_test || return 1
   step "servers in virtual time" enabled_supervisor_tests "*the_server_${1-}*"
 }

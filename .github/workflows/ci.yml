@@ -14,7 +14,7 @@ jobs:
     container: {image: "debian:12", options: --privileged}
     timeout-minutes: 90
     steps:
-      - run: apt-get update && apt-get install --yes --no-install-recommends git ca-certificates
+      - run: apt-get update && apt-get install --yes --no-install-recommends git ca-certificates bzip2
       - uses: actions/checkout@v4
         with: {fetch-depth: 0}  # lint compares the sources with those of an earlier commit
       - run: git config --global --add safe.directory "$PWD"
@@ -27,6 +27,9 @@ jobs:
           key: ci-${{ github.sha }}
           restore-keys: ci-
       - run: echo 0 >/proc/sys/kernel/apparmor_restrict_unprivileged_userns || true
+      # Debian lacks GCC 16 and some servers, so ./dev takes them from conda-forge.
+      - uses: mamba-org/setup-micromamba@v2
+        with: {micromamba-version: 2.3.3-0, micromamba-binary-path: /usr/local/bin/micromamba, init-shell: none}
       - run: .ci/run
   stages:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
@@ -51,7 +54,6 @@ jobs:
         with: {fetch-depth: 0}  # one stage reads the manual of the previous release
       - run: git config --global --add safe.directory "$PWD"
       - run: echo 0 >/proc/sys/kernel/apparmor_restrict_unprivileged_userns || true
-      # Debian has no MongoDB, etcd 3.4 or .NET, so some stages take them from conda-forge.
       - uses: mamba-org/setup-micromamba@v2
         with: {micromamba-version: 2.3.3-0, micromamba-binary-path: /usr/local/bin/micromamba, init-shell: none}
       - run: ./dev ci --full ${{ matrix.stage }} </dev/null

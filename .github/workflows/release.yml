@@ -10,7 +10,7 @@ jobs:
     container: {image: "debian:12", options: --privileged}
     timeout-minutes: 240
     steps:
-      - run: apt-get update && apt-get install --yes --no-install-recommends git ca-certificates
+      - run: apt-get update && apt-get install --yes --no-install-recommends git ca-certificates bzip2
       - uses: actions/checkout@v4
         with: {persist-credentials: false}
       - run: git config --global --add safe.directory "$PWD"
@@ -23,6 +23,9 @@ jobs:
             sed "s|](docs/|](https://github.com/$GITHUB_REPOSITORY/blob/$GITHUB_REF_NAME/docs/|g" >build/notes.md
           test -s build/notes.md
       - run: echo 0 >/proc/sys/kernel/apparmor_restrict_unprivileged_userns || true
+      # Debian lacks GCC 16 and some servers, so ./dev takes them from conda-forge.
+      - uses: mamba-org/setup-micromamba@v2
+        with: {micromamba-version: 2.3.3-0, micromamba-binary-path: /usr/local/bin/micromamba, init-shell: none}
       - run: .ci/run
       - run: ./dev package --try </dev/null
       - uses: actions/upload-artifact@v4

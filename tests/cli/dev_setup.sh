@@ -4,7 +4,7 @@
 set -eu
 tree=$(mktemp -d)
 trap 'rm -rf "$tree"' EXIT
-cp -r dev tools "$tree"
+cp -r dev tools .python-version "$tree"
 mkdir "$tree/bin"
 
 stand_in() { printf '#!/bin/sh\n%s\n' "$(cat)" >"$tree/bin/$1" && chmod +x "$tree/bin/$1"; }
@@ -22,4 +22,4 @@ setup() { env EUID=1000 PATH="$tree/bin:$PATH" "$@" "$tree/dev" setup 2>&1; }
 if setup SUDO_REFUSES=yes >"$tree/log"; then echo "it went on although sudo refused"; exit 1; fi
 grep 'sudo refused' "$tree/log"
 setup
-grep '^root install --yes .* cmake ' "$tree/apt.log"
+grep '^root install --yes .* ninja-build ' "$tree/apt.log"

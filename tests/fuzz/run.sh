@@ -21,14 +21,15 @@ for target in "${targets[@]}"; do
   exit 2
 done
 
-flags=(-std=c++20 -O1 -gline-tables-only -fsigned-char "-fsanitize=fuzzer,address,undefined" -fno-sanitize-recover=all
-  -ffunction-sections -fdata-sections -I. -Iinclude)
+gcc_folder=$(dirname "$(g++ -print-libgcc-file-name)")
+flags=(-std=c++23 -O1 -gline-tables-only -fsigned-char "-fsanitize=fuzzer,address,undefined" -fno-sanitize-recover=all
+  -ffunction-sections -fdata-sections -I. -Iinclude "--gcc-install-dir=$gcc_folder")
 objects=()
 # unit NAME SOURCE…: one translation unit compiles in a fraction of the time of twenty. Its sources must be in one folder,
 # or in folders that tools/cmake/joined.cmake joins. It begins with the headers that the build precompiles for every source.
 unit() {
   printf '#include "%s"\n' build/release/CMakeFiles/env.dir/cmake_pch.hxx "${@:2}" >"$out/$1.cc"
-  ccache clang++ "${flags[@]}" -c "$out/$1.cc" -o "$out/$1.o"
+  ccache clang++-22 "${flags[@]}" -c "$out/$1.cc" -o "$out/$1.o"
   objects+=("$out/$1.o")
 }
 unit text base/*.cc faults/selector.cc base/io/records/text/*.cc reports/{json_schema,json_value,words}.cc
@@ -53,8 +54,8 @@ unit parsers tests/fuzz/*.cc
 # a function, the linker takes the first, which is that of a unit above.
 mapfile -t libraries < <(ninja -C build/release -t commands -s wavetank | tr -s ' ' '\n' |
   sed -nE 's|^lib.*\.a$|build/release/&|p; /^-l|^\/.*\.(so[.0-9]*|a)$/p')
-clang++ "${flags[@]}" -no-pie -Wl,--gc-sections,--allow-multiple-definition "${objects[@]}" "${libraries[@]}" \
-  -o "$out/parsers"
+clang++-22 "${flags[@]}" -no-pie -Wl,--gc-sections,--allow-multiple-definition "${objects[@]}" "${libraries[@]}" \
+  "-L$gcc_folder/../../.." "-Wl,-rpath,$gcc_folder/../../.." -o "$out/parsers"
 
 seeds=(
   'sany 2 of (worker-*, zone: a), leader-of(brokers) <-> owner-of(sum/0)'

@@ -12,6 +12,7 @@ import sys
 import tempfile
 import unittest
 from pathlib import Path
+from unittest import mock
 
 PROGRAM = os.path.abspath(sys.argv[1])
 ROOT = Path(__file__).resolve().parents[2]
@@ -58,6 +59,7 @@ class FlinkKinds(unittest.TestCase):
                       "faults=[{on: {event: checkpoint.completed, since: 4s}, kill: coordinator-1, restart_after: 1s}]")
 
     def test_a_jar_on_the_oldest_flink(self):
+        self.enterContext(mock.patch.dict(os.environ, JAVA_HOME=os.environ["JAVA_17_HOME"]))
         # The examples are written for Flink 2. This job needs only the earlier parameter of open().
         sources = self.folder / "src/main/java"
         for source in list(sources.iterdir()):
