@@ -1,7 +1,7 @@
 """Runs drawn plans on four real applications, keeps their figures, and compares them with simulations.
 
 `./dev fidelity --measure` installs what is needed, and runs this. The consumers use confluent-kafka 2.16.2 and the Java
-client on Kafka 4.0.2. Kafka Streams and Flink are those of examples/real. Each application is calibrated once for a
+client on Kafka 4.0.2. Kafka Streams is 4.0.2 too, and Flink is that of examples/real. Each is calibrated once for a
 seed. A plan takes a minute or two, and is added to measured/seed-SEED.jsonl when it ends. Plans that the file has are
 skipped, so the same command continues a measurement. Scenarios, reports, records and logs stay in build/fidelity.
 """
@@ -25,6 +25,7 @@ EXAMPLES, BUILD = HERE.parents[2] / "examples/real", HERE.parents[2] / "build/fi
 # The main class of each Java application, and the example whose libraries it uses.
 JAVA = {"java": ("JavaConsumer", "kafka-streams"), "kafka-streams": ("StreamsCopy", "kafka-streams"),
         "flink": ("FlinkCopy", "flink")}
+KAFKA_VERSION = "4.0.2"  # that of the kept runs
 MOST_BUSY_CORES = 0.25
 
 
@@ -36,7 +37,7 @@ def build(application: str) -> None:
     if not libraries.exists() or libraries.stat().st_mtime < pom.stat().st_mtime:
         shutil.rmtree(libraries, ignore_errors=True)
         subprocess.run(["mvn", "--batch-mode", "--quiet", "-f", pom, "dependency:copy-dependencies",
-                        f"-DoutputDirectory={libraries}"], check=True)
+                        f"-Dkafka.version={KAFKA_VERSION}", f"-DoutputDirectory={libraries}"], check=True)
     subprocess.run(["javac", "-proc:none", "-cp", f"{libraries}/*", "-d", BUILD / example / "classes", "-sourcepath",
                     HERE / "applications", HERE / "applications" / f"{main_class}.java"], check=True)
 

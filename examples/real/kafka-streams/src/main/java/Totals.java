@@ -1,12 +1,10 @@
 // Emits the count and the sum of each key's orders after every order, exactly once.
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.UncheckedIOException;
 import java.util.Properties;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StreamsBuilder;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 public final class Totals {
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -16,7 +14,7 @@ public final class Totals {
     builder.<String, String>stream("orders").groupByKey().aggregate(() -> "{}", Totals::add).toStream().to("totals");
 
     KafkaStreams streams = new KafkaStreams(builder.build(), settings());
-    streams.setStateListener((state, previous) -> {
+    streams.setStateListener((state, _) -> {
       if (state == KafkaStreams.State.RUNNING) reportTasks(streams);
     });
     Runtime.getRuntime().addShutdownHook(new Thread(streams::close));
@@ -40,18 +38,14 @@ public final class Totals {
   }
 
   private static String add(String key, String orderText, String totalsText) {
-    try {
-      JsonNode order = JSON.readTree(orderText);
-      JsonNode totals = JSON.readTree(totalsText);
-      return JSON.createObjectNode()
-          .put("key", order.get("key").asLong())
-          .put("time", order.get("time").asLong())
-          .put("n", totals.path("n").asLong() + 1)
-          .put("total", totals.path("total").asLong() + order.get("value").asLong())
-          .toString();
-    } catch (JsonProcessingException error) {
-      throw new UncheckedIOException(error);
-    }
+    JsonNode order = JSON.readTree(orderText);
+    JsonNode totals = JSON.readTree(totalsText);
+    return JSON.createObjectNode()
+        .put("key", order.get("key").asLong())
+        .put("time", order.get("time").asLong())
+        .put("n", totals.path("n").asLong(0) + 1)
+        .put("total", totals.path("total").asLong(0) + order.get("value").asLong())
+        .toString();
   }
 
   /** Optional: lets a fault select `owner-of(orders/N)`. */

@@ -2,7 +2,7 @@
 // The first bolt does not anchor its tuples, so a failed call is never replayed. With --anchor, it is.
 import java.io.IOException;
 import java.net.HttpURLConnection;
-import java.net.URL;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.List;
@@ -61,7 +61,7 @@ public final class Shipping {
     @Override
     public void execute(Tuple order, BasicOutputCollector collector) {
       try {
-        var call = (HttpURLConnection) new URL("http://shipping:8000/shipments").openConnection();
+        var call = (HttpURLConnection) URI.create("http://shipping:8000/shipments").toURL().openConnection();
         call.setConnectTimeout(5000);
         call.setReadTimeout(5000);
         call.setDoOutput(true);
