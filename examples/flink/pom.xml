@@ -7,10 +7,10 @@
   <version>1</version>
 
   <properties>
+    <!-- The jobs must load on each Flink 2 that Wavetank tests, from 2.0 on, and on Java 17. -->
     <flink.version>2.0.2</flink.version>
     <connector.version>4.0.1-2.0</connector.version>
-    <maven.compiler.source>17</maven.compiler.source>
-    <maven.compiler.target>17</maven.compiler.target>
+    <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- A seed repeats only with the same jar, so the jar must not hold the time of its build. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
@@ -41,11 +41,11 @@
     <plugins>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
-        <version>3.4.2</version>
+        <version>3.5.1</version>
       </plugin>
       <plugin>
         <artifactId>maven-shade-plugin</artifactId>
-        <version>3.5.0</version>
+        <version>3.6.2</version>
         <executions>
           <execution>
             <goals><goal>shade</goal></goals>
