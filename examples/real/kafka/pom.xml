@@ -8,6 +8,7 @@
   <version>1</version>
   <packaging>pom</packaging>
 
+  <!-- The stored measurements were taken on this Kafka, and the logger matches its SLF4J. -->
   <dependencies>
     <dependency>
       <groupId>org.apache.kafka</groupId>

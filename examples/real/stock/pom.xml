@@ -6,6 +6,7 @@
   <artifactId>stock-programs</artifactId>
   <version>1</version>
 
+  <!-- failure/ reproduces bugs of this Kafka, and the logger matches its SLF4J. -->
   <dependencies>
     <dependency>
       <groupId>org.apache.kafka</groupId>

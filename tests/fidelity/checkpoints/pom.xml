@@ -1,5 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!-- The Flink on which measure.py runs CheckpointJob.java. `mvn dependency:copy-dependencies` downloads it. -->
+<!-- The versions are those of the stored measurements. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>wavetank</groupId>

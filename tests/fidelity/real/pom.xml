@@ -1,5 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!-- Flink, Kafka, and the job that is measured on them. `mvn compile dependency:copy-dependencies` fills build/real. -->
+<!-- The versions are those of the stored measurements. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>wavetank</groupId>

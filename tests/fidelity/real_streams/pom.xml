@@ -1,6 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!-- Kafka Streams and the application that is measured. `mvn compile dependency:copy-dependencies` fills
      build/real-streams. -->
+<!-- The versions are those of the stored measurements. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>wavetank</groupId>

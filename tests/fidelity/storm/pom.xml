@@ -1,5 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!-- Storm and the topology that is measured on it. `mvn compile dependency:copy-dependencies` fills build/real-storm. -->
+<!-- The versions are those of the stored measurements. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>wavetank</groupId>

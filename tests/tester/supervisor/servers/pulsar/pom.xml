@@ -8,6 +8,7 @@
   <packaging>pom</packaging>
 
   <properties>
+    <!-- The version of the recipe, and of the result in docs/measurements/test.md. -->
     <pulsar.version>4.0.7</pulsar.version>
   </properties>
 
