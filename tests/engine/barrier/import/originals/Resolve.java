@@ -1,7 +1,5 @@
 // Resolves each configuration in cases.json with Spring Boot and Kafka's clients, and prints the results as JSON.
 // No client is created, so nothing connects.
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.File;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -14,10 +12,12 @@ import org.apache.kafka.clients.producer.ProducerConfig;
 import org.springframework.boot.Banner;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
-import org.springframework.boot.autoconfigure.kafka.KafkaProperties;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.kafka.autoconfigure.KafkaProperties;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.io.DefaultResourceLoader;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 public class Resolve {
   static final ObjectMapper JSON = new ObjectMapper();
@@ -49,7 +49,7 @@ public class Resolve {
         return JSON.convertValue(each.get("properties"), Map.class);
       }
     };
-    File folder = new File(each.get("folder").asText());
+    File folder = new File(each.get("folder").asString());
     var jar = new URLClassLoader(new URL[] {folder.toURI().toURL()}, Resolve.class.getClassLoader());
     var application = new SpringApplication(new DefaultResourceLoader(jar), Empty.class);
     application.setEnvironment(environment);
@@ -65,13 +65,13 @@ public class Resolve {
   /** The settings that were set, as the clients parse them. */
   static Map<String, Object> effective(KafkaProperties kafka) {
     Map<String, Object> result = new HashMap<>();
-    Map<String, Object> consumer = kafka.buildConsumerProperties(null);
+    Map<String, Object> consumer = kafka.buildConsumerProperties();
     Map<String, ?> consumerValues = new ConsumerConfig(consumer).values();
     for (String name : List.of("max.poll.records", "session.timeout.ms", "heartbeat.interval.ms",
         "max.poll.interval.ms", "auto.offset.reset", "enable.auto.commit")) {
       if (consumer.containsKey(name)) result.put(name, consumerValues.get(name));
     }
-    Map<String, Object> producer = kafka.buildProducerProperties(null);
+    Map<String, Object> producer = kafka.buildProducerProperties();
     Map<String, ?> producerValues = new ProducerConfig(producer).values();
     for (String name : List.of("acks", "linger.ms")) {
       if (producer.containsKey(name)) result.put(name, producerValues.get(name));

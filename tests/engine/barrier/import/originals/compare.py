@@ -135,6 +135,7 @@ def main() -> int:
             cases = write_cases(spring_case, folder, options.count, options.seed)
             java = ["java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
                     "-Dorg.springframework.boot.logging.LoggingSystem=none",
+                    "-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider", "-Dslf4j.internal.verbosity=WARN",
                     "-cp", f"{options.spring}/classes:{options.spring}/dependency/*", "Resolve"]
             passed &= compare(
                 options.binary, "kafka-consumer", folder, cases, [resolved_by(java, folder, expected_of_spring)]
