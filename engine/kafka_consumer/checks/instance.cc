@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
+#include "engine/common/checks/advice/startup_caveat.h"
 #include "engine/common/checks/run/pipeline_run.h"
-#include "engine/common/checks/run/startup_caveat.h"
 #include "engine/common/checks/scale/scale.h"
 #include "engine/common/checks/spec/guarantee.h"
 #include "engine/common/checks/workload/partitioning.h"

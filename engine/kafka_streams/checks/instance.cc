@@ -6,8 +6,8 @@
 #include <set>
 #include <utility>
 
+#include "engine/common/checks/advice/startup_caveat.h"
 #include "engine/common/checks/run/pipeline_run.h"
-#include "engine/common/checks/run/startup_caveat.h"
 #include "engine/common/checks/spec/caveats.h"
 #include "engine/common/checks/verdict/gathering.h"
 #include "engine/common/checks/workload/partitioning.h"

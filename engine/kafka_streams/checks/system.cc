@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-#include "engine/common/checks/run/startup_caveat.h"
+#include "engine/common/checks/advice/startup_caveat.h"
 #include "engine/common/checks/run/stream_system.h"
 #include "engine/common/checks/spec/caveats.h"
 #include "engine/common/checks/spec/tunable.h"

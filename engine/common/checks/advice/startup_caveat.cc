@@ -1,5 +1,5 @@
 // A start-up matters only if no other worker can take over, and only as far as it outlasts the failure's detection.
-#include "engine/common/checks/run/startup_caveat.h"
+#include "engine/common/checks/advice/startup_caveat.h"
 
 #include <fmt/format.h>
 
