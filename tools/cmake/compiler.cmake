@@ -22,6 +22,9 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   endif()
   # Garbage collection would walk the whole precompiled header in every compilation; 1.5 GB avoids it.
   list(APPEND wavetank_private_options "SHELL:--param ggc-min-heapsize=1500000")
+elseif(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+  # One precompiled header serves all levels of optimisation, and the build system keeps it current.
+  list(APPEND wavetank_private_options "SHELL:-Xclang -fno-validate-pch")
 endif()
 
 # For code that does not run for each event or record. Without these passes, g++ compiles it in 7 % less time.
