@@ -4,7 +4,7 @@ import json
 import os
 import sys
 
-from confluent_kafka import Consumer, Message, Producer  # type: ignore[import]
+from confluent_kafka import Consumer, Message, Producer  # type: ignore[import-not-found]
 
 MALFORMED = (ValueError, KeyError, TypeError)
 kafka: dict[str, object] = {"bootstrap.servers": os.environ["KAFKA_BOOTSTRAP_SERVERS"]}

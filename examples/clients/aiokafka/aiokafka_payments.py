@@ -14,7 +14,7 @@ import asyncio
 import os
 import signal
 
-from aiokafka import (  # type: ignore[import]
+from aiokafka import (  # type: ignore[import-not-found]
     AIOKafkaConsumer,
     AIOKafkaProducer,
     ConsumerRebalanceListener,

@@ -12,7 +12,7 @@ import signal
 import threading
 from collections.abc import Callable
 
-from confluent_kafka import (  # type: ignore[import]
+from confluent_kafka import (  # type: ignore[import-not-found]
     OFFSET_BEGINNING,
     Consumer,
     KafkaError,

@@ -10,7 +10,7 @@ A session timeout of 6 s and a commit every second keep test runs short. The tra
 
 import os
 
-import faust  # type: ignore[import]
+import faust  # type: ignore[import-not-found]
 
 brokers = os.environ["KAFKA_BOOTSTRAP_SERVERS"].split(",")
 app = faust.App(
@@ -30,7 +30,7 @@ payments = app.topic("payments", key_type=str, key_serializer="raw", value_seria
 counts = app.Table("counts", default=int)
 
 
-@app.agent(orders)  # type: ignore[misc]
+@app.agent(orders)  # type: ignore[untyped-decorator]
 async def pay(stream: faust.StreamT) -> None:
     async for customer, order in stream.items():
         counts[customer] += 1

@@ -11,8 +11,8 @@ import os
 import signal
 import threading
 
-from kafka import KafkaConsumer, KafkaProducer, OffsetAndMetadata  # type: ignore[import]
-from kafka.errors import KafkaError  # type: ignore[import]
+from kafka import KafkaConsumer, KafkaProducer, OffsetAndMetadata  # type: ignore[import-untyped]
+from kafka.errors import KafkaError  # type: ignore[import-untyped]
 
 logging.basicConfig(level=logging.WARNING)
 brokers = os.environ["KAFKA_BOOTSTRAP_SERVERS"].split(",")

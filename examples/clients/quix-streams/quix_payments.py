@@ -9,7 +9,7 @@ A session timeout of 6 s, a transaction timeout of 10 s and a commit every secon
 
 import os
 
-from quixstreams import Application, State  # type: ignore[import]
+from quixstreams import Application, State  # type: ignore[import-not-found]
 
 app = Application(
     broker_address=os.environ["KAFKA_BOOTSTRAP_SERVERS"],

@@ -3,7 +3,7 @@
 import os
 import sys
 
-from confluent_kafka import Consumer, TopicPartition  # type: ignore[import]
+from confluent_kafka import Consumer, TopicPartition  # type: ignore[import-not-found]
 
 topic = sys.argv[1]
 old, new = (Consumer({"bootstrap.servers": os.environ["KAFKA_BOOTSTRAP_SERVERS"], "group.id": group})

@@ -6,7 +6,7 @@ import signal
 import sys
 import threading
 
-from confluent_kafka import Consumer, KafkaException, Producer  # type: ignore[import]
+from confluent_kafka import Consumer, KafkaException, Producer  # type: ignore[import-not-found]
 
 kafka: dict[str, object] = {"bootstrap.servers": os.environ["KAFKA_BOOTSTRAP_SERVERS"]}
 producer = Producer(kafka | {"enable.idempotence": True})

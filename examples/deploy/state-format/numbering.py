@@ -7,7 +7,7 @@ import signal
 import threading
 from collections import Counter
 
-from confluent_kafka import Consumer, KafkaException, Producer, TopicPartition  # type: ignore[import]
+from confluent_kafka import Consumer, KafkaException, Producer, TopicPartition  # type: ignore[import-not-found]
 
 parser = argparse.ArgumentParser(description=__doc__)
 parser.add_argument("--formats", nargs="+", choices=["counts", "customers"], help="of the state, to read and to write")

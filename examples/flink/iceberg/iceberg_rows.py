@@ -17,7 +17,7 @@ def latest_metadata(table: Path) -> Path | None:
 
 
 def rows_of(metadata: Path) -> str:
-    from pyiceberg.table import StaticTable  # type: ignore[import]  # takes about a second, so only a new version pays for it
+    from pyiceberg.table import StaticTable  # type: ignore[import-not-found]  # takes about a second, so only a new version pays for it
 
     rows = StaticTable.from_metadata(str(metadata)).scan().to_arrow().to_pylist()
     return "".join(json.dumps(row, default=str) + "\n" for row in rows)

@@ -1,9 +1,9 @@
 """Labels each order with a Python function, and writes it to files on S3."""
-from pyflink.table import DataTypes, EnvironmentSettings, TableEnvironment  # type: ignore[import]
-from pyflink.table.udf import udf  # type: ignore[import]
+from pyflink.table import DataTypes, EnvironmentSettings, TableEnvironment  # type: ignore[import-not-found]
+from pyflink.table.udf import udf  # type: ignore[import-not-found]
 
 
-@udf(result_type=DataTypes.STRING())  # type: ignore[misc]
+@udf(result_type=DataTypes.STRING())  # type: ignore[untyped-decorator]
 def label(customer: str, cents: int) -> str:
     return f"{customer.title()} paid {cents / 100:.2f}"
 

@@ -8,10 +8,10 @@ import json
 import sys
 from typing import Any
 
-from confluent_kafka import Consumer, KafkaError, Message, Producer, TopicPartition  # type: ignore[import]
-from confluent_kafka.schema_registry import SchemaRegistryClient  # type: ignore[import]
-from confluent_kafka.schema_registry.avro import AvroDeserializer, AvroSerializer  # type: ignore[import]
-from confluent_kafka.serialization import MessageField, SerializationContext  # type: ignore[import]
+from confluent_kafka import Consumer, KafkaError, Message, Producer, TopicPartition  # type: ignore[import-not-found]
+from confluent_kafka.schema_registry import SchemaRegistryClient  # type: ignore[import-not-found]
+from confluent_kafka.schema_registry.avro import AvroDeserializer, AvroSerializer  # type: ignore[import-not-found]
+from confluent_kafka.serialization import MessageField, SerializationContext  # type: ignore[import-not-found]
 
 REVENUE = {"type": "record", "name": "Revenue", "namespace": "shop", "fields": [
     {"name": "window_start", "type": {"type": "long", "logicalType": "timestamp-millis"}},

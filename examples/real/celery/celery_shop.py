@@ -10,7 +10,7 @@ import time
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
 
-from celery import Celery  # type: ignore[import]
+from celery import Celery  # type: ignore[import-not-found]
 
 SHIPPED = Path(os.environ["WAVETANK_SHARED"], "remote", "shipped.jsonl")
 
@@ -19,7 +19,7 @@ app.conf.broker_transport_options = {"confirm_publish": True}
 app.conf.task_acks_late = app.conf.task_reject_on_worker_lost = "--acks-late" in sys.argv
 
 
-@app.task(name="ship")  # type: ignore[misc]
+@app.task(name="ship")  # type: ignore[untyped-decorator]
 def ship(order: dict[str, object]) -> None:
     time.sleep(0.2)  # the work
     with SHIPPED.open("a") as file:

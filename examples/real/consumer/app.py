@@ -5,7 +5,7 @@ import json
 import os
 from collections import Counter
 
-from confluent_kafka import Consumer, KafkaException, Message, Producer, TopicPartition  # type: ignore[import]
+from confluent_kafka import Consumer, KafkaException, Message, Producer, TopicPartition  # type: ignore[import-not-found]
 
 parser = argparse.ArgumentParser(description=__doc__)
 parser.add_argument("--commit-first", action="store_true", help="commit the offsets before writing the output")

@@ -6,7 +6,7 @@ takes five minutes, and the commit then skips that record. With --check-delivery
 
 import sys
 
-from confluent_kafka import Consumer, KafkaError, Message, Producer  # type: ignore[import]
+from confluent_kafka import Consumer, KafkaError, Message, Producer  # type: ignore[import-not-found]
 
 
 def is_record(message: Message) -> bool:

@@ -3,8 +3,8 @@
 import json
 from http.server import BaseHTTPRequestHandler, HTTPServer
 
-import psycopg2  # type: ignore[import]
-from confluent_kafka import Producer  # type: ignore[import]
+import psycopg2  # type: ignore[import-untyped]
+from confluent_kafka import Producer  # type: ignore[import-not-found]
 
 database = psycopg2.connect("postgresql://postgres@localhost:5432/postgres")
 database.autocommit = True

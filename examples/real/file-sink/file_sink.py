@@ -5,7 +5,7 @@ import sys
 import uuid
 from pathlib import Path
 
-from confluent_kafka import Consumer, KafkaError, Message  # type: ignore[import]
+from confluent_kafka import Consumer, KafkaError, Message  # type: ignore[import-not-found]
 
 
 def is_record(message: Message) -> bool:

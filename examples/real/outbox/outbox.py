@@ -9,9 +9,9 @@ import time
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from typing import Any
 
-import psycopg2  # type: ignore[import]
-import pymysql  # type: ignore[import]
-from confluent_kafka import Consumer, KafkaError, Message, Producer  # type: ignore[import]
+import psycopg2  # type: ignore[import-untyped]
+import pymysql  # type: ignore[import-untyped]
+from confluent_kafka import Consumer, KafkaError, Message, Producer  # type: ignore[import-not-found]
 
 
 def is_record(message: Message) -> bool:

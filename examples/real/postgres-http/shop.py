@@ -4,8 +4,8 @@ import json
 import sys
 import urllib.request
 
-import psycopg2  # type: ignore[import]
-from confluent_kafka import Consumer, KafkaError, Message  # type: ignore[import]
+import psycopg2  # type: ignore[import-untyped]
+from confluent_kafka import Consumer, KafkaError, Message  # type: ignore[import-not-found]
 
 
 def is_record(message: Message) -> bool:

@@ -13,7 +13,7 @@ from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
 from typing import Any
 
-import pulsar  # type: ignore[import]
+import pulsar  # type: ignore[import-not-found]
 
 DATABASE = Path(os.environ["WAVETANK_SHARED"], "remote", "shop.db")
 

@@ -10,7 +10,7 @@ from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
 from typing import Any
 
-import pika  # type: ignore[import]
+import pika  # type: ignore[import-not-found]
 
 SHIPPED = Path(os.environ["WAVETANK_SHARED"], "remote", "shipped.jsonl")
 PERSISTENT = pika.BasicProperties(delivery_mode=pika.DeliveryMode.Persistent)

@@ -5,10 +5,10 @@ import os
 import sys
 from pathlib import Path
 
-import pymongo  # type: ignore[import]
-import pymysql  # type: ignore[import]
-import redis  # type: ignore[import]
-from confluent_kafka import Consumer, KafkaError, Message  # type: ignore[import]
+import pymongo  # type: ignore[import-not-found]
+import pymysql  # type: ignore[import-untyped]
+import redis  # type: ignore[import-not-found]
+from confluent_kafka import Consumer, KafkaError, Message  # type: ignore[import-not-found]
 
 
 def is_record(message: Message) -> bool:

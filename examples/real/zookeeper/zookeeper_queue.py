@@ -9,8 +9,8 @@ import sys
 import time
 from http.server import BaseHTTPRequestHandler, HTTPServer
 
-from kazoo.client import KazooClient  # type: ignore[import]
-from kazoo.exceptions import ConnectionLoss, SessionExpiredError, SessionMovedError  # type: ignore[import]
+from kazoo.client import KazooClient  # type: ignore[import-not-found]
+from kazoo.exceptions import ConnectionLoss, SessionExpiredError, SessionMovedError  # type: ignore[import-not-found]
 
 client = KazooClient("zk-1:2181,zk-2:2181,zk-3:2181", connection_retry={"max_tries": -1, "max_delay": 2})
 
