@@ -57,8 +57,7 @@ std::string ReferenceKeeper::fingerprint_of(const harness::Scenario& scenario) {
 }
 
 Result<std::optional<KeptReference>> ReferenceKeeper::load(const harness::Scenario& scenario, bool virtual_time) {
-  const std::optional<KeptReference> none;
-  if (home_.path.empty()) return none;
+  if (home_.path.empty()) return std::nullopt;
   const std::filesystem::path folder = std::filesystem::absolute(home_.path).parent_path();
   if (std::error_code ignored; home_.named && !std::filesystem::is_directory(folder, ignored))
     return make_error(ErrorCode::kInvalid, fmt::format("--reference: the folder {} does not exist", folder.string()));
@@ -71,11 +70,11 @@ Result<std::optional<KeptReference>> ReferenceKeeper::load(const harness::Scenar
                                  kept.error().message));
     home_.writable = false;
     io::protect_input(home_.path);
-    return none;
+    return std::nullopt;
   }
-  if (!*kept && !home_.writable) return none;
+  if (!*kept && !home_.writable) return std::nullopt;
   fingerprint_ = fingerprint_of(scenario);
-  if (!*kept) return none;
+  if (!*kept) return std::nullopt;
   // Threads never race in virtual time. But an exact reproducer repeats a failure that a test in wall time has judged.
   const bool was_virtual = !(*kept)->runs.steady.back().header.digest.empty();
   const bool same_time = was_virtual == virtual_time || (virtual_time && !scenario.reproduces.mode.empty());
@@ -85,7 +84,7 @@ Result<std::optional<KeptReference>> ReferenceKeeper::load(const harness::Scenar
                                    ? "with another scenario, other files or other versions"
                                : was_virtual ? "in virtual time"
                                              : "in wall time"));
-  return none;
+  return std::nullopt;
 }
 
 void ReferenceKeeper::save(uint64_t needed_records, const FaultFreeRecords& runs) {

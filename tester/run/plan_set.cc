@@ -52,7 +52,7 @@ faults::Injector& PlanSet::arm(Cluster& cluster, const Random& random, faults::H
 void PlanSet::split(std::vector<PlanGroup> groups) {
   std::ranges::sort(groups);
   const auto largest = std::ranges::max_element(groups, {}, &PlanGroup::size);
-  const PlanGroup trunk = *largest;
+  const PlanGroup trunk = *largest;  // NOLINT(performance-unnecessary-copy-initialization): the rotation moves it
   if (kept_snapshots_ == kMostKeptSnapshots) std::rotate(largest, largest + 1, groups.end());
   const PlanGroup before = std::exchange(remaining_, branch_(groups));
   if (remaining_.front() == trunk.front() && trunk != groups.back()) ++kept_snapshots_;

@@ -48,7 +48,7 @@ class Choices : public config::Findings {
   bool has(const std::string& key) const { return find(key) != nullptr; }
   /// The chosen or given value of `key`; `otherwise` if there is none or it does not parse.
   template <class T>
-  T value_of(const std::string& key, T otherwise) const {
+  T value_of(const std::string& key, const T& otherwise) const {
     const std::string* text = find(key);
     T value = otherwise;
     return text != nullptr && parse_option(*text, value) ? value : otherwise;
