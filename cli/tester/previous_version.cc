@@ -123,7 +123,7 @@ std::optional<tester::ControlRun> PreviousVersion::try_alone(const harness::Scen
   if (failed.faults.faults.empty() || !run.real || is_interrupted || request_.command == Command::kReplay)
     return std::nullopt;
   show_status("Trying the same plan with only the previous version.");
-  const tester::ControlRun control = control_of(failed, run);
+  tester::ControlRun control = control_of(failed, run);
   tester::note_previous_alone(control, run);
   return control;
 }

@@ -130,7 +130,7 @@ std::vector<std::string> needed_flink_connectors(const FlinkSpec& spec, const st
 }
 
 std::filesystem::path flink_connectors_folder(const std::string& version) {
-  const std::string moved = io::environment_variable("WAVETANK_FLINK_CONNECTORS");  // set by MinimalEnvironment
+  std::string moved = io::environment_variable("WAVETANK_FLINK_CONNECTORS");  // set by MinimalEnvironment
   if (!moved.empty()) return moved;
   return std::filesystem::absolute(cache_folder()) / ("connectors-for-flink-" + flink_minor(version));
 }

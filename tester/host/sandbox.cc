@@ -160,8 +160,7 @@ Result<std::string> create_new_folder(const std::string& parent, const std::stri
   std::error_code error;
   std::filesystem::create_directories(parent, error);
   for (int number = 1; !error; ++number) {
-    const std::string folder =
-        std::filesystem::path(parent) / (number == 1 ? name : fmt::format("{}-{}", name, number));
+    std::string folder = std::filesystem::path(parent) / (number == 1 ? name : fmt::format("{}-{}", name, number));
     if (::mkdir(folder.c_str(), 0777) == 0) return folder;
     if (errno != EEXIST) error.assign(errno, std::generic_category());
   }

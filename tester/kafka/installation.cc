@@ -40,7 +40,7 @@ bool has_maven() { return !io::find_program("mvn").empty(); }
 
 Result<std::string> copy_maven_dependencies(const std::string& name, const std::string& elements,
                                             const std::filesystem::path& folder, bool only_central) {
-  const std::filesystem::path home = folder.parent_path();
+  std::filesystem::path home = folder.parent_path();
   std::error_code error;
   if (std::filesystem::exists(folder, error)) return home;
   if (!has_maven())
@@ -82,7 +82,7 @@ std::vector<std::string> jars_in(const std::string& folder) {
 
 Result<std::string> find_java() {
   const std::string home = io::environment_variable("JAVA_HOME");
-  const std::string java = io::find_program("java", home.empty() ? io::environment_variable("PATH") : home + "/bin");
+  std::string java = io::find_program("java", home.empty() ? io::environment_variable("PATH") : home + "/bin");
   const std::string hint = "sudo apt-get install default-jre-headless";
   if (java.empty())
     return missing_piece(home.empty() ? "Kafka needs Java, and there is no `java` on the PATH"

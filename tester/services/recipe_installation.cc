@@ -80,7 +80,7 @@ Result<std::string> install_from_conda_forge(const Recipe& recipe) {
   if (io::find_program("micromamba").empty())
     return missing_piece(fmt::format("installing {} needs `micromamba` on the PATH", recipe.name),
                          recipe.debian.empty() ? "install micromamba" : "without it: " + debian_command(recipe));
-  const std::string folder = cached_installation(recipe);
+  std::string folder = cached_installation(recipe);
   const std::string command =
       fmt::format("micromamba create --yes --quiet --prefix {} --override-channels --channel conda-forge -- {} >&2",
                   escape::shell(folder), shell_words(recipe.conda_forge));
@@ -93,7 +93,7 @@ Result<std::string> install_with_go(const Recipe& recipe) {
   if (io::find_program("go").empty())
     return missing_piece(fmt::format("installing {} needs `go` on the PATH", recipe.name),
                          recipe.debian.empty() ? "install Go" : "without it: " + debian_command(recipe));
-  const std::string folder = cached_installation(recipe);
+  std::string folder = cached_installation(recipe);
   const std::string command =
       fmt::format("GOBIN={}/bin go install -- {} >&2", escape::shell(folder), shell_words(recipe.go));
   if (std::system(command.c_str()) != 0)

@@ -25,6 +25,7 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
 elseif(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
   # One precompiled header serves all levels of optimisation, and the build system keeps it current.
   list(APPEND wavetank_private_options "SHELL:-Xclang -fno-validate-pch")
+  list(APPEND wavetank_private_options -Wno-deprecated-declarations)  # RapidCheck's headers use std::aligned_storage
 endif()
 
 # For code that does not run for each event or record. Without these passes, g++ compiles it in 7 % less time.

@@ -68,9 +68,9 @@ class PlanMapper {
     if (mentions(" HashAggregate SortAggregate HashJoin SortMergeJoin NestedLoopJoin HashWindowAggregate ",
                  " " + line.type + " "))
       return file_.error(line.number, "this is the plan of a batch job; Wavetank simulates streaming jobs only");
-    const PlanStream stream = line.type == "Reused" ? shared_[between(line.text, "reference_id=[", "]").value_or("")]
-                              : inputs.empty()      ? source(line)
-                                                    : apply(line, inputs);
+    PlanStream stream = line.type == "Reused" ? shared_[between(line.text, "reference_id=[", "]").value_or("")]
+                        : inputs.empty()      ? source(line)
+                                              : apply(line, inputs);
     const bool lacks_side = line.type.ends_with("Join") && line.type != "LookupJoin" && inputs.size() < 2;
     if (stream.ends.empty() || lacks_side ||
         !stripped(replaced(line.text, "|", "")).ends_with(mentions(line.text, "(") ? ")" : ""))

@@ -355,7 +355,7 @@ Diagnosis FlinkCauses::with_connectors(Diagnosis cause) const {
 }
 
 std::optional<Diagnosis> FlinkCauses::of_stall() const {
-  if (auto found = FlinkCause(calls_, facts_, first_restore(), {}).of_stall()) return *found;
+  if (auto found = FlinkCause(calls_, facts_, first_restore(), {}).of_stall()) return found;
   return explain_crash_loop(calls_);
 }
 

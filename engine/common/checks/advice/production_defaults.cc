@@ -22,7 +22,7 @@ using harness::Node;
 constexpr uint32_t kUsualReplicas = 3;
 
 template <class T>
-T value_in(const Node& root, std::string_view key, T otherwise) {
+T value_in(const Node& root, std::string_view key, const T& otherwise) {
   const Node* const node = harness::given_value(&root, key);
   T value = otherwise;
   return node != nullptr && parse_option(node->text, value) ? value : otherwise;
