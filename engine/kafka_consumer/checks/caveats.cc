@@ -64,7 +64,7 @@ void add_timeout_limits(const ConsumerConfig& config, Details& details) {
 std::vector<DifferenceName> difference_names() {
   return {pipeline::kKafkaTimeoutLimits, kConsumerAcks,       kConsumerDatabaseOutage,
           kConsumerFailedSends,          kConsumerPollWeight, kLibrdkafkaQueueFull,
-          kLibrdkafkaOffsetsHang,        kQuarkusSlowRecords, pipeline::kProcessStartup};
+          kLibrdkafkaOffsetsHang,        kQuarkusSlowRecords, systems::kProcessStartup};
 }
 
 void PollTimes::observe(const Event& event) {

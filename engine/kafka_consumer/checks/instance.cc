@@ -134,10 +134,10 @@ class ConsumerGroupEngine final : public pipeline::StreamEngine {
     add_caveats(application_, history_, out.details);
     add_framework_caveat(application_.config, polls_, out.details);
     add_database_caveat(out.ledger, out.details);
-    pipeline::add_startup_caveat(scenario(),
-                                 {roster().nodes_of("worker"), context().history.node_marks(), run.episodes,
-                                  application_.config.static_membership},
-                                 out.details);
+    systems::add_startup_caveat(scenario(),
+                                {roster().nodes_of("worker"), context().history.node_marks(), run.episodes,
+                                 application_.config.static_membership},
+                                out.details);
     const auto marks = context().history.marks();
     add_overload(scenario(), marks.empty() ? Time::never() : marks.front().at, out);
     if (std::ranges::count(findings, Verdict::kViolated, &Finding::verdict) != 0) return;

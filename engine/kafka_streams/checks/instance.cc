@@ -346,7 +346,7 @@ class KafkaStreamsEngine final : public pipeline::StreamEngine {
     add_output_caveats(application_.topology, expected_, scenario(), out.details);
     const std::vector<NodeId> workers = roster().nodes_of("worker");
     add_caveats(application_, history_, workers.size(), out.details);
-    pipeline::add_startup_caveat(
+    systems::add_startup_caveat(
         scenario(), {workers, context().history.node_marks(), run.episodes, application_.config.static_membership},
         out.details);
   }

@@ -249,7 +249,7 @@ SystemKind kafka_streams_kind() {
   kind.differences.insert(kind.differences.end(),
                           {pipeline::kKafkaTimeoutLimits, pipeline::kRocksDbDiskError, kChangelogWeight,
                            kFinalResultInFlight, kUncommittedStore, kReopenedUpdates, kSharedJoins, kCopartitioning,
-                           kStaleEndOffset, pipeline::kAddedPartitions, pipeline::kProcessStartup});
+                           kStaleEndOffset, pipeline::kAddedPartitions, systems::kProcessStartup});
   kind.invariants = invariant_names();
   kind.invariants.push_back(harness::SpontaneousFailures::kInvariant);
   std::ranges::copy(kafka::coordinator_invariant_names(), std::back_inserter(kind.invariants));

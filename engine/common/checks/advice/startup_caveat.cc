@@ -13,7 +13,7 @@
 #include "engine/common/checks/spec/traits.h"
 #include "harness/text/defaults.h"
 
-namespace wavetank::pipeline {
+namespace wavetank::systems {
 namespace {
 
 /// An estimate for an application with a framework, which the imports use too.
@@ -44,10 +44,10 @@ Duration with_catch_up(Duration outage, Probability busy) {
 }  // namespace
 
 void add_startup_caveat(const harness::Scenario& scenario, const WorkerRestarts& restarts, Details& details) {
-  const std::string_view key = systems::traits_of(scenario).stream.startup_key;
+  const std::string_view key = traits_of(scenario).stream.startup_key;
   if (!harness::has_production_default(scenario, key)) return;
-  const auto assumed = systems::ScenarioSettings(scenario).get<Duration>(key);
-  TimingReach reach;
+  const auto assumed = ScenarioSettings(scenario).get<Duration>(key);
+  pipeline::TimingReach reach;
   for (const Time restart : awaited_restarts(restarts))
     for (const faults::Episode& recovery : restarts.recoveries) {
       if (restart < recovery.began || restart > recovery.ended) continue;
@@ -57,12 +57,12 @@ void add_startup_caveat(const harness::Scenario& scenario, const WorkerRestarts&
       reach.faster = std::max(reach.faster, ready(assumed) - ready(assumed / kDefaultOverFastStartup));
     }
   if (reach.slower == 0_s) return;
-  const Probability busy = job_of(scenario).busy;
-  add_timing_caveat(
+  const Probability busy = pipeline::job_of(scenario).busy;
+  pipeline::add_timing_caveat(
       kProcessStartup,
       fmt::format("The recovery waited for a process that is assumed to start in {}. Set {} to your own time.",
                   format_option(assumed), key),
       {with_catch_up(reach.slower, busy), with_catch_up(reach.faster, busy)}, details);
 }
 
-}  // namespace wavetank::pipeline
+}  // namespace wavetank::systems

@@ -8,7 +8,7 @@
 #include "harness/scenario.h"
 #include "wavetank/system.h"
 
-namespace wavetank::pipeline {
+namespace wavetank::systems {
 
 inline constexpr DifferenceName kProcessStartup{
     "process-startup",
@@ -25,4 +25,4 @@ struct WorkerRestarts {
 /// Adds nothing unless StreamTraits::startup_key has its default of production.
 void add_startup_caveat(const harness::Scenario& scenario, const WorkerRestarts& restarts, Details& details);
 
-}  // namespace wavetank::pipeline
+}  // namespace wavetank::systems
