@@ -81,6 +81,7 @@ TEST(VirtualHost, a_venv_does_not_show_where_it_was_created) {
 }
 
 TEST(VirtualHost, flink_and_the_jars_of_its_job_get_fixed_paths) {
+  ::unsetenv("PYTHONPATH");  // its folders would be moved too
   const UsersCopy mine;
   const MinimalEnvironment environment = mine.flink_environment();
   FactNames folders;
