@@ -58,6 +58,8 @@ with_python() {
   if ! is_at_least "$python_version" "$(python3 -c 'import platform; print(platform.python_version())' 2>/dev/null)"; then
     from_conda_forge "$toolchain/python" "python=$python_version" pip || return
     ln -sf "$toolchain/python/bin/python3" "$toolchain/bin" && hash -r
+    # It would trust only its own list of authorities, and so no proxy that this system trusts.
+    python3 -m pip config --quiet --site set global.cert /etc/ssl/certs/ca-certificates.crt || return
   fi
   PATH=$(dirname "$(python3 -c 'import sys; print(sys.executable)')"):$PATH
 }
