@@ -145,8 +145,10 @@ class Recipes(RealTest):
                             "properties=[forceSync=yes]", *power_failures("zk"))
 
     def test_the_control_of_pulsar(self):
+        """The consumer is down, because a paused one would still find the lost messages in its socket."""
         self.assert_control(self.example("pulsar", "pulsar"), "pulsar", "properties=[journalWriteData=false]",
-                            "properties=[journalWriteData=true]", "{at: 0s, pause: billing, for: 5s}", kill("pulsar"))
+                            "properties=[journalWriteData=true]", "{at: 0s, kill: billing, restart_after: 5s}",
+                            kill("pulsar"))
 
     def test_the_control_of_rabbitmq(self):
         setting = "env=[RABBITMQ_SERVER_START_ARGS=-ra wal_sync_method %s]"
