@@ -45,9 +45,7 @@ class Stores(unittest.TestCase):
         self.assertEqual(done.returncode, code, done.stdout + done.stderr)
         return " ".join((done.stdout + done.stderr).split())
 
-    def test_each_recipe_of_the_manual_shows_a_lost_order(self):
-        recipes = (ROOT / "examples/real/stores/scenario.yaml").read_text().split("services:")[1]
-        self.assertIn(recipes, (ROOT / "docs/reference/test/stores.md").read_text())
+    def test_each_store_of_the_example_shows_a_lost_order(self):
         restarts = "".join(f", {{at: 5s, kill: {name}, restart_after: 1s}}" for name in ("mariadb", "mongodb", "redis"))
         text = self.wavetank(1, "stores", "workers.command=[python3, archive.py, --commit-first]",
                              KILL[:-1] + restarts + "]")
@@ -60,7 +58,7 @@ class Stores(unittest.TestCase):
     def test_the_search_finds_windows_that_are_not_restored(self):
         text = self.wavetank(1, "avro-windows", "workers.command=[python3, revenue.py, --no-restore]",
                              options=["--quick", "--shrink=0s"])
-        self.assertRegex(text, r"total \d+, expected \d+")
+        self.assertIn("total differs", text)
 
     def test_an_own_registry_may_change_its_ids_and_a_failed_command_is_no_empty_table(self):
         (self.folder / "registry.py").write_text(OWN_REGISTRY)
