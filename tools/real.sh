@@ -45,7 +45,7 @@ enabled_supervisor_tests() {
 real_flink_kinds() {
   local venv=build/real/pyflink
   with_flink_jobs && need python3-venv || return
-  from_conda_forge "$toolchain/java-17" openjdk=17 || return 1
+  install_java "$toolchain/java-17" 17 || return 1
   local -x JAVA_17_HOME=$toolchain/java-17/lib/jvm
   step "installing the oldest Flink" env "JAVA_HOME=$JAVA_17_HOME" build/release/wavetank test --install-flink 1.17 || return 1
   # On Debian's Python, because this PyFlink has no build for a later one.

@@ -75,9 +75,16 @@ with_toolchain() {
   mkdir -p "$toolchain/bin" && with_gcc && with_python && with_cmake && hash -r
 }
 
+# install_java FOLDER VERSION: with the system's trusted certificates for Java, if it has them.
+install_java() {
+  local trusted=/etc/ssl/certs/java/cacerts
+  from_conda_forge "$1" "openjdk=$2" || return
+  [[ ! -s $trusted ]] || ln -sf "$trusted" "$1/lib/jvm/lib/security/cacerts"
+}
+
 with_java() {
   is_at_least "$java_version" "$(javac --version 2>/dev/null | cut -d ' ' -f 2)" && return
-  from_conda_forge "$toolchain/java" "openjdk=$java_version" || return
+  install_java "$toolchain/java" "$java_version" || return
   export JAVA_HOME=$toolchain/java/lib/jvm
   PATH=$JAVA_HOME/bin:$PATH
 }
