@@ -72,8 +72,7 @@ function(wavetank_module name)
   if(CMAKE_BUILD_TYPE STREQUAL "Release")
     set_property(SOURCE ${cold} PROPERTY COMPILE_OPTIONS ${wavetank_cold_options})
     # The profile-guided build (optimized.cmake) compiles the same units in object libraries, and keeps -O2.
-    set_property(SOURCE ${warm} PROPERTY COMPILE_OPTIONS "$<$<STREQUAL:$<TARGET_PROPERTY:TYPE>,STATIC_LIBRARY>:-O1>"
-                 "$<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>")  # false warnings on std::optional at -O1
+    set_property(SOURCE ${warm} PROPERTY COMPILE_OPTIONS "$<$<STREQUAL:$<TARGET_PROPERTY:TYPE>,STATIC_LIBRARY>:-O1>")
   endif()
   list(APPEND hot ${warm})
 

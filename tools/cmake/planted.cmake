@@ -58,9 +58,6 @@ foreach(patch ${patches} ${unseen})
     wavetank_compile(wavetank-${name} REUSE_FROM env)
   endif()
   target_compile_options(wavetank-${name} PRIVATE ${wavetank_cold_options})  # optimising would outlast its run
-  if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-    target_compile_options(wavetank-${name} PRIVATE -Wno-maybe-uninitialized)  # false warnings on std::optional at -Og
-  endif()
   if(WAVETANK_GOLD)
     target_link_options(wavetank-${name} PRIVATE -fuse-ld=gold)
   endif()
