@@ -40,14 +40,18 @@ install_gcc() {
     {libgcc,libstdcxx}="$gcc_version"
 }
 
+# The wrappers do not name this checkout, so that a compiler cache takes them for the same compiler in another one.
 with_gcc() {
   local platform=linux-64 folder=$toolchain/gcc pair
   is_at_least "$gcc_version" "$(g++ -dumpversion 2>/dev/null)" && return
   [[ $HOSTTYPE == x86_64 ]] || platform=linux-$HOSTTYPE
   install_gcc "$folder" "$platform" "$gcc_version" || return
   for pair in gcc:gcc cc:gcc g++:g++ c++:g++; do
-    printf '#!/bin/sh\nexec "%s" --sysroot=/ "-Wl,-rpath,%s" "$@"\n' \
-      "$folder/bin/$HOSTTYPE-conda-linux-gnu-${pair#*:}" "$folder/lib" >"$toolchain/bin/${pair%:*}"
+    cat >"$toolchain/bin/${pair%:*}" <<END
+#!/bin/sh
+gcc=\${0%/bin/*}/gcc
+exec "\$gcc/bin/$HOSTTYPE-conda-linux-gnu-${pair#*:}" --sysroot=/ "-Wl,-rpath,\$gcc/lib" "\$@"
+END
     chmod +x "$toolchain/bin/${pair%:*}"
   done
   ln -sf "$folder/bin/$HOSTTYPE-conda-linux-gnu-gcc-ar" "$toolchain/bin/gcc-ar"
