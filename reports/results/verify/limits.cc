@@ -38,28 +38,30 @@ Remark unmeasured_doubt(const TimingFigure& figure, const Verification& verifica
   return because("see the caveats");
 }
 
-/// How long a consumer may wait for a commit, if that can break the limit. `after_outage` says that the limit is about
-/// a fault.
-std::optional<std::string> excessive_commit_wait(const TimingFigure& figure, const SourceSummary& output,
-                                                 const faults::OutputGap& gap, bool after_outage) {
-  constexpr Duration kQuickestRestart = 3_s;
-  constexpr Duration kOpenTransaction = 70_s;  // Kafka's default timeout, and the broker's interval of checking it
-  if (output.commit_wait < 0_s) return "for a time that is unknown without the records' timestamps";
-  if (output.commit_wait > *figure.limit - figure.value)
-    return fmt::format("for up to {} more", for_people(output.commit_wait));
-  // A restarted producer aborts its transaction before it writes. If others wrote on, their records waited behind it.
-  if (output.commit_wait > 0_s && after_outage && gap.length < kQuickestRestart && *figure.limit < kOpenTransaction)
-    return "until the transaction of a producer that has died is aborted";
-  return std::nullopt;
-}
-
-Remark commit_doubt(const TimingFigure& figure, const SourceSummary& output, const std::string& wait) {
-  return {
-      Remark::Kind::kDoubt, fmt::format("uncommitted-{}", figure.check),
-      fmt::format("The {} meets its limit only by the times of writing. The offsets of {} suggest transactions, and "
-                  "a consumer waits for their commit {}. To measure that, copy the topic with a read_committed "
-                  "consumer during the test, and verify the copy.",
-                  figure.name, output.name, wait)};
+/// The doubt about a figure that meets its limit, if a reader's wait for a commit can break the limit.
+std::optional<Remark> commit_doubt(const TimingFigure& figure, const SourceSummary& output) {
+  // Kafka's default timeout, and the broker's interval of checking it. The offsets cannot show a shorter wait: the
+  // markers of other producers also leave gaps, while their records wait behind a transaction that is still open.
+  constexpr Duration kOpenTransaction = 70_s;
+  const auto because = [&](const std::string& reason) {
+    return Remark{Remark::Kind::kDoubt, fmt::format("uncommitted-{}", figure.check),
+                  fmt::format("The {} meets its limit only by the times of writing. {}", figure.name, reason)};
+  };
+  if (output.commit_wait == 0_s) return std::nullopt;
+  if (output.partitions == 0)
+    return because(fmt::format(
+        "A reader sees a sink's file only after its commit, whose time {} does not record. To measure that, let a "
+        "reader log each record and its time of arrival to one file during the test, and verify that file.",
+        output.name));
+  const bool known = output.commit_wait > 0_s;
+  const Duration wait = std::max(output.commit_wait, kOpenTransaction);
+  if (known && wait <= *figure.limit - figure.value) return std::nullopt;
+  return because(fmt::format(
+      "The offsets of {} suggest transactions, and a consumer waits for their commit {}. To measure that, copy the "
+      "topic with a read_committed consumer during the test, and verify the copy.",
+      output.name,
+      known ? fmt::format("for up to {} more", for_people(wait))
+            : "for a time that is unknown without the records' timestamps"));
 }
 
 }  // namespace
@@ -104,11 +106,9 @@ LimitVerdicts judge_limits(const Verification& verification, const SourceSummary
     finding.summary =
         fmt::format("{} {}{}, limit {}", figure.name, figure.lower_bound ? "> " : "", for_people(figure.value), limit);
     if (finding.violations > 0) continue;
-    const bool after_outage =
-        figure.check == "output-gap" || (!verification.faults.empty() && figure.check != "latency-p50");
-    if (const std::optional<std::string> wait = excessive_commit_wait(figure, output, gap, after_outage)) {
+    if (std::optional<Remark> doubt = commit_doubt(figure, output)) {
       finding.verdict = Verdict::kNotExercised;
-      verdicts.doubts.push_back(commit_doubt(figure, output, *wait));
+      verdicts.doubts.push_back(std::move(*doubt));
     }
   }
   return verdicts;

@@ -37,7 +37,7 @@ struct SourceSummary {
   uint64_t removed = 0;         ///< offsets before the first record of each partition
   std::vector<Remark> remarks;  ///< notes and guesses; each text continues "NAME: "
   /// How much later than its timestamp a record may have been committed, as the gaps in the offsets suggest. Negative:
-  /// there are such gaps, but no timestamps.
+  /// unknown, because there are such gaps but no timestamps, or because the records are in a sink's folder.
   Duration commit_wait = {};
 };
 

@@ -455,9 +455,10 @@ Result<Time> Source::time_in(size_t field) {
 SourceSummary Source::summary() const {
   SourceSummary summary = summary_;
   summary.remarks.insert(summary.remarks.begin(), listing_remarks_.begin(), listing_remarks_.end());
-  if (parts_.size() > 1 && std::ranges::any_of(parts_, &Part::found))
-    summary.format = fmt::format("{} files, {}", parts_.size(), summary.format);
+  const bool in_folder = std::ranges::any_of(parts_, &Part::found);
+  if (parts_.size() > 1 && in_folder) summary.format = fmt::format("{} files, {}", parts_.size(), summary.format);
   partitions_.describe(summary);
+  if (in_folder && summary.partitions == 0) summary.commit_wait = Duration{-1};
   return summary;
 }
 
