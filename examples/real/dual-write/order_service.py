@@ -9,7 +9,8 @@ from confluent_kafka import Producer  # type: ignore[import-not-found]
 database = psycopg2.connect("postgresql://postgres@localhost:5432/postgres")
 database.autocommit = True
 cursor = database.cursor()
-cursor.execute("CREATE TABLE IF NOT EXISTS orders (id text PRIMARY KEY, cents int)")
+# Without the lock, one of two workers that start together can fail despite IF NOT EXISTS.
+cursor.execute("SELECT pg_advisory_xact_lock(1); CREATE TABLE IF NOT EXISTS orders (id text PRIMARY KEY, cents int)")
 producer = Producer({"bootstrap.servers": "localhost:9092", "enable.idempotence": True, "linger.ms": 0})
 
 

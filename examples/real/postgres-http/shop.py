@@ -20,7 +20,9 @@ def main() -> None:
     database = psycopg2.connect("postgresql://postgres@localhost:5432/postgres")
     database.autocommit = True
     cursor = database.cursor()
-    cursor.execute("CREATE TABLE IF NOT EXISTS orders (id text PRIMARY KEY, cents int, at timestamptz DEFAULT now())")
+    # Without the lock, one of two workers that start together can fail despite IF NOT EXISTS.
+    cursor.execute("SELECT pg_advisory_xact_lock(1);"
+                   "CREATE TABLE IF NOT EXISTS orders (id text PRIMARY KEY, cents int, at timestamptz DEFAULT now())")
     consumer = Consumer({
         "bootstrap.servers": "localhost:9092",
         "group.id": "shop",
