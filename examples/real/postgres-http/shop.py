@@ -17,7 +17,8 @@ def is_record(message: Message) -> bool:
 
 def main() -> None:
     commit_first = "--commit-first" in sys.argv
-    database = psycopg2.connect("postgresql://postgres@localhost:5432/postgres")
+    # Keepalive and the timeout below end the wait for a reply on a connection that has died silently.
+    database = psycopg2.connect("postgresql://postgres@localhost:5432/postgres", keepalives_idle=10)
     database.autocommit = True
     cursor = database.cursor()
     # Without the lock, one of two workers that start together can fail despite IF NOT EXISTS.
@@ -41,7 +42,8 @@ def main() -> None:
             consumer.commit(message=message, asynchronous=False)
         cursor.execute("INSERT INTO orders VALUES (%s, %s) ON CONFLICT DO NOTHING", (order["id"], order["cents"]))
         # An error ends the process, and the order is read again after the restart.
-        urllib.request.urlopen("http://shipping:8080/shipments", json.dumps({"order": order["id"]}).encode()).close()
+        shipment = json.dumps({"order": order["id"]}).encode()
+        urllib.request.urlopen("http://shipping:8080/shipments", shipment, timeout=10).close()
         if not commit_first:
             consumer.commit(message=message, asynchronous=False)
 
