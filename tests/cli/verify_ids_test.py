@@ -7,10 +7,12 @@ import random
 import re
 import resource
 import signal
+import sqlite3
 import subprocess
 import sys
 import unittest
 from collections import Counter
+from contextlib import closing
 
 from verifying import PROGRAM, START, Record, VerifyCase, console, kcat, lines, log, rpk
 
@@ -295,36 +297,36 @@ class Timing(ById):
         for limit in "output_gap=10s", "recovery_time=13s", "latency.p99=5s":
             self.by_id(*timed, "--expect", limit, status=1)
 
-    def test_a_limit_that_the_wait_for_a_commit_may_exceed_is_inconclusive(self):
-        """A marker takes an offset every 50 s, and a checkpoint can take as long."""
-        source = log([{"id": i, "ts": START + 1000 * i} for i in range(600)])
-        sink = [r._replace(time=r.time + 50, offset=r.offset + r.offset // 50) for r in source]
-        timed = kcat(source), kcat(sink, kind="logappend")
-        for limit, status in ("latency.max=40ms", 1), ("latency.max=101s", 0), ("latency.max=99s", 6):
-            self.by_id(*timed, "--expect", limit, status=status)
-        self.assertIn("waits for their commit for up to 1 min 40 s", " ".join(self.printed.split()))
-
-    def test_records_may_wait_behind_the_open_transaction_of_a_dead_producer(self):
-        """The writing pauses for 10 s, and the other producers then commit twice a second."""
+    def test_a_topic_with_transactions_can_break_a_limit_but_not_meet_it(self):
+        """Producers commit twice a second, and their records may wait behind the open transaction of a dead one."""
         sink = [r._replace(offset=r.offset + (r.time - START) // 500) for r in self.SINK]
         timed = kcat(self.SOURCE), kcat(sink, kind="logappend"), "--fault-at", "08:00:20"
-        for limit, status in ("output_gap=10s", 1), ("output_gap=81s", 0), ("output_gap=30s", 6):
+        self.by_id(*timed, status=0)
+        for limit, status in ("output_gap=10s", 1), ("output_gap=2min", 6), ("latency.p50=10min", 6):
             self.by_id(*timed, "--expect", limit, status=status)
+        self.assertIn("verify the copy", " ".join(self.printed.split()))
 
-    def test_frequent_markers_may_be_those_of_many_producers_with_long_transactions(self):
-        """Ten producers that each commit every 5 s leave a marker twice a second."""
-        sink = [r._replace(time=r.time + 50, offset=r.offset + r.offset // 5) for r in self.SOURCE]
-        self.by_id(kcat(self.SOURCE), kcat(sink, kind="logappend"), "--expect", "latency.p99=2s", status=6)
+    def test_a_dump_without_offsets_may_hide_transactions(self):
+        for offsets, status in ("Partition:0\tOffset:{}\t", 0), ("", 6):
+            sink = "".join(f"LogAppendTime:{r.time}\t{offsets.format(r.offset)}{lines([r.value])}" for r in self.SINK)
+            self.by_id(kcat(self.SOURCE), sink, "--expect", "output_gap=11s", status=status)
+        self.assertIn("has no offsets", " ".join(self.printed.split()))
 
-    def test_the_files_in_the_folder_of_a_sink_are_committed_at_an_unknown_time(self):
-        written = lines([{"id": r.value["id"], "at": r.time} for r in self.SINK])
-        self.by_id(kcat(self.SOURCE), written, "--written-at", "at", "--expect", "output_gap=11s", status=0)
-        self.write("sink/part-0-0", written)
-        timed = "--input", "in", "--output", "sink", "--id", "payload.id", "--written-at", "at"
-        self.verify(*timed, status=0)
-        self.verify(*timed, "--expect", "output_gap=10s", status=1)
-        self.verify(*timed, "--expect", "output_gap=11s", status=6)
-        self.assertIn("only after its commit", " ".join(self.printed.split()))
+    def test_the_files_and_rows_of_a_sink_are_committed_at_an_unknown_time(self):
+        rows = [{"id": r.value["id"], "at": r.time} for r in self.SINK]
+        self.by_id(kcat(self.SOURCE), lines(rows), "--written-at", "at", "--expect", "output_gap=11s", status=0)
+        self.write("sink/part-0-0", lines(rows))
+        self.write("part-0", lines(rows[:300]))
+        self.write("part-1", lines(rows[300:]))
+        with closing(sqlite3.connect(self.folder / "shop.db")) as database, database:
+            database.execute("create table orders (id, at)")
+            database.executemany("insert into orders values (:id, :at)", rows)
+        for output in ["sink"], ["part-0", "--output", "part-1"], ["shop.db", "--query", "orders"]:
+            timed = "--input", "in", "--output", *output, "--id", "payload.id", "--written-at", "at"
+            self.verify(*timed, status=0)
+            self.verify(*timed, "--expect", "output_gap=10s", status=1)
+            self.verify(*timed, "--expect", "output_gap=11s", status=6)
+            self.assertIn("only after their commit", " ".join(self.printed.split()))
 
     def test_an_outage_counts_even_if_the_job_was_far_behind_before_it(self):
         sink = [r._replace(time=r.time + (30_000 if r.offset < 200 else 40_000)) for r in self.SOURCE]

@@ -38,30 +38,34 @@ Remark unmeasured_doubt(const TimingFigure& figure, const Verification& verifica
   return because("see the caveats");
 }
 
-/// The doubt about a figure that meets its limit, if a reader's wait for a commit can break the limit.
+/// The doubt about a figure that meets its limit, if a reader may have waited for a commit. The data cannot bound that
+/// wait: an open transaction blocks all later records, and any later gap in the offsets may be its marker.
 std::optional<Remark> commit_doubt(const TimingFigure& figure, const SourceSummary& output) {
-  // Kafka's default timeout, and the broker's interval of checking it. The offsets cannot show a shorter wait: the
-  // markers of other producers also leave gaps, while their records wait behind a transaction that is still open.
-  constexpr Duration kOpenTransaction = 70_s;
   const auto because = [&](const std::string& reason) {
     return Remark{Remark::Kind::kDoubt, fmt::format("uncommitted-{}", figure.check),
                   fmt::format("The {} meets its limit only by the times of writing. {}", figure.name, reason)};
   };
-  if (output.commit_wait == 0_s) return std::nullopt;
-  if (output.partitions == 0)
-    return because(fmt::format(
-        "A reader sees a sink's file only after its commit, whose time {} does not record. To measure that, let a "
-        "reader log each record and its time of arrival to one file during the test, and verify that file.",
-        output.name));
-  const bool known = output.commit_wait > 0_s;
-  const Duration wait = std::max(output.commit_wait, kOpenTransaction);
-  if (known && wait <= *figure.limit - figure.value) return std::nullopt;
-  return because(fmt::format(
-      "The offsets of {} suggest transactions, and a consumer waits for their commit {}. To measure that, copy the "
-      "topic with a read_committed consumer during the test, and verify the copy.",
-      output.name,
-      known ? fmt::format("for up to {} more", for_people(wait))
-            : "for a time that is unknown without the records' timestamps"));
+  switch (output.hidden_commits) {
+    case HiddenCommits::kNone:
+      break;
+    case HiddenCommits::kTransactions:
+      return because(fmt::format(
+          "The offsets of {} suggest transactions, and a consumer waits for their commit. To measure that, copy the "
+          "topic with a read_committed consumer during the test, and verify the copy.",
+          output.name));
+    case HiddenCommits::kNoOffsets:
+      return because(fmt::format(
+          "{} has no offsets, so it does not show whether a consumer waited for the commit of a transaction. Dump the "
+          "topic with its partitions and offsets.",
+          output.name));
+    case HiddenCommits::kSink:
+      return because(fmt::format(
+          "A reader sees a sink's files or rows only after their commit, whose time {} does not record. To measure "
+          "that, let a reader log each record and its time of arrival to one file during the test, and verify that "
+          "file.",
+          output.name));
+  }
+  return std::nullopt;
 }
 
 }  // namespace

@@ -21,6 +21,15 @@ BOOST_DESCRIBE_ENUM(Method, kId, kJob, kQuery, kExpected)
 
 using Guarantee = oracle::Guarantee;
 
+/// Why a reader may have seen the records later than they were written.
+enum class HiddenCommits : uint8_t {
+  kNone,
+  kTransactions,  ///< the offsets have gaps
+  kNoOffsets,     ///< a dump of a topic without them
+  kSink,          ///< a folder, several files or a database
+};
+BOOST_DESCRIBE_ENUM(HiddenCommits, kNone, kTransactions, kNoOffsets, kSink)
+
 /// One input or output as it was read. Every shard reads all of it.
 struct SourceSummary {
   std::string name;    ///< as given, else the topic or the file
@@ -36,9 +45,7 @@ struct SourceSummary {
   uint64_t longest_skip = 0;
   uint64_t removed = 0;         ///< offsets before the first record of each partition
   std::vector<Remark> remarks;  ///< notes and guesses; each text continues "NAME: "
-  /// How much later than its timestamp a record may have been committed, as the gaps in the offsets suggest. Negative:
-  /// unknown, because there are such gaps but no timestamps, or because the records are in a sink's folder.
-  Duration commit_wait = {};
+  HiddenCommits hidden_commits = HiddenCommits::kNone;
 };
 
 /// Consecutive records of one partition or file that share a problem.
@@ -239,7 +246,7 @@ Result<Verification> merge(const std::vector<Verification>& shards);
 
 BOOST_DESCRIBE_STRUCT(SourceSummary, (),
                       (name, format, live, records, partitions, tombstones, bad_lines, reread, reread_in_file,
-                       skipped_offsets, longest_skip, removed, remarks, commit_wait))
+                       skipped_offsets, longest_skip, removed, remarks, hidden_commits))
 BOOST_DESCRIBE_STRUCT(Tolerated, (), (column, values, largest))
 BOOST_DESCRIBE_STRUCT(FieldChanges, (), (field, named, records, changed))
 BOOST_DESCRIBE_STRUCT(Range, (),

@@ -3,9 +3,6 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
-#include <optional>
-
 #include "base/io/records/cells.h"
 
 namespace wavetank::verify {
@@ -20,13 +17,8 @@ Partitions::Offset Partitions::add(uint32_t partition, const records::KafkaRecor
                                    bool several_files) {
   constexpr size_t kDenseSamples = 1024;
   constexpr int64_t kSampleStep = 1024;
-  constexpr int64_t kLatestMilliseconds = INT64_MAX / 4'000'000;  // so that four durations can be added
   State& state = states_[partition];
   const bool rising = state.file != file || message.offset > state.last;
-  if (message.timestamp_ms > 0 && message.timestamp_ms < kLatestMilliseconds && message.offset > state.last) {
-    state.commits.add(Time{} + 1_ms * message.timestamp_ms, message.offset > state.last + 1);
-    has_timestamps_ = true;
-  }
   state.last = rising ? message.offset : state.last;
   state.file = file;
   const bool fresh = state.offsets.insert(message.offset);
@@ -40,18 +32,7 @@ Partitions::Offset Partitions::add(uint32_t partition, const records::KafkaRecor
 }
 
 void Partitions::describe(SourceSummary& summary) const {
-  Duration writing;
-  // A job commits all partitions alike, so the busiest one shows best how soon a marker follows the last record.
-  std::optional<Duration> pause;
-  for (const State& state : states_) {
-    state.offsets.describe(summary);
-    writing = std::max(writing, state.commits.longest_writing());
-    if (const std::optional<Duration> usual = state.commits.usual_pause())
-      pause = std::min(pause.value_or(*usual), *usual);
-  }
-  // Flink commits a transaction when its checkpoint completes, which can be as late as the end of the next one.
-  const Duration wait = (writing + pause.value_or(0_s)) * 2;
-  summary.commit_wait = summary.skipped_offsets > 0 && !has_timestamps_ ? Duration{-1} : wait;
+  for (const State& state : states_) state.offsets.describe(summary);
 }
 
 }  // namespace wavetank::verify

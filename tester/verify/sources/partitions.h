@@ -8,7 +8,6 @@
 #include <vector>
 
 #include "base/io/records/messages.h"
-#include "tester/verify/sources/commit_wait.h"
 #include "tester/verify/sources/offset_set.h"
 
 namespace wavetank::verify {
@@ -51,7 +50,6 @@ class Partitions {
  private:
   struct State {
     OffsetSet offsets;
-    CommitWait commits;
     size_t file = 0;  ///< in which `last` was read
     int64_t last = -1;
     std::map<int64_t, uint64_t> samples;  ///< hashes of records by offset
@@ -61,7 +59,6 @@ class Partitions {
   std::vector<Partition> all_;
   std::deque<State> states_;
   std::map<Key, uint32_t> index_;
-  bool has_timestamps_ = false;
   Key key_;  // reused, so that a lookup does not allocate
 };
 

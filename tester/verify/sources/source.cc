@@ -458,7 +458,13 @@ SourceSummary Source::summary() const {
   const bool in_folder = std::ranges::any_of(parts_, &Part::found);
   if (parts_.size() > 1 && in_folder) summary.format = fmt::format("{} files, {}", parts_.size(), summary.format);
   partitions_.describe(summary);
-  if (in_folder && summary.partitions == 0) summary.commit_wait = Duration{-1};
+  if (summary.partitions > 0) {
+    if (summary.skipped_offsets > 0) summary.hidden_commits = HiddenCommits::kTransactions;
+  } else if (clock_ != OutputClock::kNone) {
+    summary.hidden_commits = HiddenCommits::kNoOffsets;
+  } else if (in_folder || parts_.size() > 1 || (!parts_.empty() && records::is_database(parts_[0].address.location))) {
+    summary.hidden_commits = HiddenCommits::kSink;
+  }
   return summary;
 }
 
