@@ -22,13 +22,14 @@ def is_record(message: Message) -> bool:
 
 
 def postgres() -> Any:
-    database = psycopg2.connect("postgresql://postgres@localhost:5432/postgres")
+    # Keepalive and the timeout below end the wait for a reply on a connection that has died silently.
+    database = psycopg2.connect("postgresql://postgres@localhost:5432/postgres", keepalives_idle=10)
     database.autocommit = True
     return database.cursor()
 
 
 def mariadb() -> Any:
-    return pymysql.connect(host="127.0.0.1", user="root", database="test", autocommit=True).cursor()
+    return pymysql.connect(host="127.0.0.1", user="root", database="test", autocommit=True, read_timeout=10).cursor()
 
 
 def setup() -> None:
