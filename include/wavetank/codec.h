@@ -198,8 +198,10 @@ template <class T>
 void get(Reader& reader, std::optional<T>& value) {
   bool present = false;
   get(reader, present);
-  value.reset();
-  if (present) get(reader, value.emplace());
+  if (present)
+    get(reader, value.emplace());
+  else
+    value.reset();
 }
 template <class T>
 void get(Reader& reader, std::vector<T>& values) {
