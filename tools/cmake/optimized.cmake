@@ -55,7 +55,9 @@ add_custom_command(
 add_custom_target(profile DEPENDS ${profile}/trained)
 
 # Partial training: code that the training does not reach is optimised as usual, and not for size.
-wavetank_second_build(optimized -fprofile-use -fprofile-partial-training -flto)
+# Correction: GCC 16 can read a branch's counter as that of its other edge, and would stop at the negative count that
+# results. Counts only guide the optimiser.
+wavetank_second_build(optimized -fprofile-use -fprofile-partial-training -fprofile-correction -flto)
 target_link_options(wavetank-optimized PRIVATE -flto=auto ${wavetank_determinism_options} -w -s)
 set_target_properties(wavetank-optimized PROPERTIES BUILD_RPATH "$<TARGET_PROPERTY:wavetank,INSTALL_RPATH>")
 foreach(module ${busy_modules})
