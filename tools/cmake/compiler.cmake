@@ -15,10 +15,13 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   # path on which an allocation throws. The sanitizers look for real errors.
   list(APPEND wavetank_private_options -Wno-restrict -Wno-stringop-overflow -Wno-stringop-overread -Wno-array-bounds
        -Wno-maybe-uninitialized)
-  # A precompiled header is valid only with the same machine options, and -O2 changes these two.
+  # A precompiled header is valid only with the same machine options, and -O2 changes these.
   check_cxx_compiler_flag(-munroll-only-small-loops WAVETANK_UNROLLS_ONLY_SMALL_LOOPS)
   if(WAVETANK_UNROLLS_ONLY_SMALL_LOOPS)
     list(APPEND wavetank_private_options -munroll-only-small-loops -mvzeroupper)
+  endif()
+  if(CMAKE_SYSTEM_PROCESSOR STREQUAL "aarch64")
+    list(APPEND wavetank_private_options -mearly-ra=all)
   endif()
   # Garbage collection would walk the whole precompiled header in every compilation; 1.5 GB avoids it.
   list(APPEND wavetank_private_options "SHELL:--param ggc-min-heapsize=1500000")
