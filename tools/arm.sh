@@ -6,11 +6,16 @@ arm_gcc_version=15 # conda-forge has no later cross compiler
 
 # The libraries to build with, as an arm64 system has them. They are only unpacked: this machine stays as it is.
 arm_libraries() {
-  local wanted
+  local wanted link
   wanted=$(offered_packages "${packages[@]}" | grep -E '^lib|-dev$' | paste -sd ,)
   rm -rf build/arm64-system build/arm64-system.new
   debian "$(this_release)" build/arm64-system.new --variant=extract --architectures=arm64 --format=directory \
-    --include="$wanted" && mv build/arm64-system.new build/arm64-system
+    --include="$wanted" || return 1
+  # Absolute links, such as libm.so, would lead out of this folder, and the linker would take the static library.
+  find build/arm64-system.new/usr/lib -name '*.so' -lname '/*' | while read -r link; do
+    ln -sfr "build/arm64-system.new$(readlink "$link")" "$link" || exit 1
+  done || return 1
+  mv build/arm64-system.new build/arm64-system
 }
 
 compile_arm() {
