@@ -50,7 +50,10 @@ class StoredMessages final : public records::Messages {
               stored.key,   stored.value};
     return true;
   }
-  records::MessageOrigin origin() const override { return {"Kafka topic", true}; }
+  /// A real run judges its time limits by its own record, which has the times of the commits.
+  records::MessageOrigin origin() const override {
+    return {.format = "Kafka topic", .live = true, .may_have_transactions = false};
+  }
   bool keeps_bytes() const override { return true; }
 
  private:

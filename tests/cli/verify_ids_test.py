@@ -2,6 +2,7 @@
 """`wavetank verify --id`: verdicts, sources, timing, reports and resources. Arguments: PROGRAM CATALOGUE."""
 
 import gzip
+import json
 import os
 import random
 import re
@@ -14,7 +15,7 @@ import unittest
 from collections import Counter
 from contextlib import closing
 
-from verifying import PROGRAM, START, Record, VerifyCase, console, kcat, lines, log, rpk
+from verifying import PROGRAM, START, Record, VerifyCase, console, kcat, kinesis, lines, log, rpk
 
 VALUES = [{"id": i, "key": f"user-{i % 3}", "amount": i % 7} for i in range(40)]
 FILES = "--input", "in", "--output", "out"
@@ -279,7 +280,8 @@ class Timing(ById):
     )
 
     def test_gap_latency_and_recovery_are_measured_against_limits(self):
-        timed = kcat(self.SOURCE), kcat(self.SINK, kind="logappend"), "--fault-at", "08:00:20"
+        copy = lines([{"id": r.value["id"], "seen": r.time} for r in self.SINK])
+        timed = kcat(self.SOURCE), copy, "--written-at", "seen", "--fault-at", "08:00:20"
         self.by_id(
             *timed,
             "--expect",
@@ -306,11 +308,19 @@ class Timing(ById):
             self.by_id(*timed, "--expect", limit, status=status)
         self.assertIn("verify the copy", " ".join(self.printed.split()))
 
-    def test_a_dump_without_offsets_may_hide_transactions(self):
-        for offsets, status in ("Partition:0\tOffset:{}\t", 0), ("", 6):
-            sink = "".join(f"LogAppendTime:{r.time}\t{offsets.format(r.offset)}{lines([r.value])}" for r in self.SINK)
-            self.by_id(kcat(self.SOURCE), sink, "--expect", "output_gap=11s", status=status)
-        self.assertIn("has no offsets", " ".join(self.printed.split()))
+    def test_a_dump_may_hide_a_transaction_that_ends_after_its_last_record(self):
+        without_offsets = "".join(f"LogAppendTime:{r.time}\t{lines([r.value])}" for r in self.SINK)
+        for dump in kcat(self.SINK, kind="logappend"), without_offsets:
+            self.by_id(kcat(self.SOURCE), dump, "--expect", "output_gap=10s", status=1)
+            self.by_id(kcat(self.SOURCE), dump, "--expect", "output_gap=11s", status=6)
+            self.assertIn("Verify the topic itself", self.printed)
+
+    def test_kinesis_has_no_transactions_so_its_records_can_meet_a_limit(self):
+        response = json.loads(kinesis([r.value for r in self.SINK]))
+        for record, r in zip(response["Records"], self.SINK, strict=True):
+            record["ApproximateArrivalTimestamp"] = r.time / 1000
+        for limit, status in ("output_gap=10s", 1), ("output_gap=11s", 0):
+            self.by_id(kcat(self.SOURCE), json.dumps(response), "--expect", limit, status=status)
 
     def test_the_files_and_rows_of_a_sink_are_committed_at_an_unknown_time(self):
         rows = [{"id": r.value["id"], "at": r.time} for r in self.SINK]

@@ -6,6 +6,7 @@ import ctypes.util
 import json
 import os
 import socket
+import socketserver
 import struct
 import subprocess
 import sys
@@ -17,7 +18,7 @@ from http.server import BaseHTTPRequestHandler, HTTPServer
 from verifying import PROGRAM, START, Record, VerifyCase, avro_bytes, avro_long, binary_kcat, framed, lines, rpk
 
 VALUES = [{"id": i} for i in range(40)]
-FETCH, LIST_OFFSETS, OFFSET_FETCH, FIND_COORDINATOR = 1, 2, 9, 10
+PRODUCE, FETCH, LIST_OFFSETS, METADATA, OFFSET_FETCH, FIND_COORDINATOR = 0, 1, 2, 3, 9, 10
 RETRIABLE = {
     "CORRUPT_MESSAGE": 2,
     "UNKNOWN_TOPIC_OR_PARTITION": 3,
@@ -58,6 +59,14 @@ def client(kind, settings):
     return ctypes.c_void_p(KAFKA.rd_kafka_new(kind, conf, None, none))
 
 
+def sized(data, length=">i"):
+    return struct.pack(length, len(data)) + data
+
+
+def read_frame(stream):
+    return stream.read(int.from_bytes(stream.read(4)))
+
+
 class Cluster:
     """A mock broker on loopback whose topics have two partitions."""
 
@@ -66,6 +75,7 @@ class Cluster:
         self.mock = ctypes.c_void_p(KAFKA.rd_kafka_handle_mock_cluster(self.producer))
         self.brokers = KAFKA.rd_kafka_mock_cluster_bootstraps(self.mock).decode()
         self.url = f"kafka://{self.brokers}"
+        self.address = "127.0.0.1", int(self.brokers.split(":")[1])
         for name, values in topics.items():
             KAFKA.rd_kafka_mock_topic_create(self.mock, name.encode(), 2, 1)
             topic = ctypes.c_void_p(KAFKA.rd_kafka_topic_new(self.producer, name.encode(), None))
@@ -92,6 +102,18 @@ class Cluster:
         assert KAFKA.rd_kafka_commit(consumer, entries, 0) == 0
         KAFKA.rd_kafka_topic_partition_list_destroy(entries)
         KAFKA.rd_kafka_destroy_flags(consumer, 8)
+
+    def append_commit_marker(self, topic, partition):
+        """The mock writes no markers, but stores one that is sent as a batch. Kafka's varints are Avro's."""
+        key, value = struct.pack(">hh", 0, 1), struct.pack(">hi", 0, 0)
+        record = avro_bytes(bytes(3) + avro_bytes(key) + avro_bytes(value) + avro_long(0))
+        transactional_control, no_producer = 0x30, struct.pack(">qhi", -1, -1, -1)
+        header = struct.pack(">ibIhiqq", 0, 2, 0, transactional_control, 0, START, START) + no_producer
+        batch = bytes(8) + sized(header + struct.pack(">i", 1) + record)
+        request = struct.pack(">hhihhhii", PRODUCE, 3, 0, -1, -1, 1, 30_000, 1) + sized(topic.encode(), ">h")
+        with socket.create_connection(self.address) as connection, connection.makefile("rb") as stream:
+            connection.sendall(sized(request + struct.pack(">ii", 1, partition) + sized(batch)))
+            read_frame(stream)
 
     def fail(self, request, error, times):
         for _ in range(times):
@@ -138,6 +160,64 @@ class Topics(VerifyCase):
             self.assertNotIn("hunter2", self.printed)
         self.verify("--input", f"kafka://reader:hunter2@{address}/in", *options, status=2)
         self.assertNotIn("hunter2", self.printed)
+
+
+class TimeLimits(VerifyCase):
+    """Each record is written 50 ms after its input, and the offsets between the records have no gaps."""
+
+    INPUT = tuple({"id": i, "ts": START + 100 * i} for i in range(40))
+    OUTPUT = tuple({"id": value["id"], "at": value["ts"] + 50} for value in INPUT)
+
+    def latency(self, limit, *outputs, status):
+        self.write("in", lines(self.INPUT))
+        options = "--id", "payload.id", "--time", "ts", "--written-at", "at", "--expect", f"latency.max={limit}"
+        self.verify("--input", "in", *(f"--output={output}" for output in outputs), *options, status=status)
+        return self.printed
+
+    def relay(self, cluster, isolation_level, end, reported_end):
+        """The URL of a relay to `cluster`, which gives clients with `isolation_level` another end of each partition."""
+
+        class Handler(socketserver.StreamRequestHandler):
+            def handle(self):
+                ports = [struct.pack(">i", port) for _, port in (cluster.address, self.server.server_address)]
+                ends = [struct.pack(">q", offset) for offset in (end, reported_end)]
+                with socket.create_connection(cluster.address) as broker, broker.makefile("rb") as responses:
+                    while request := read_frame(self.rfile):
+                        broker.sendall(sized(request))
+                        response = read_frame(responses)
+                        kind, client_id_length = struct.unpack_from(">h6xh", request)
+                        if kind == METADATA:
+                            response = response.replace(*ports)
+                        if kind == LIST_OFFSETS and request[10 + client_id_length + 4] == isolation_level:
+                            response = response.replace(*ends)
+                        self.wfile.write(sized(response))
+
+        server = self.enterContext(socketserver.ThreadingTCPServer(("127.0.0.1", 0), Handler))
+        server.handle_error = lambda *_: None  # the client hangs up during a fetch
+        threading.Thread(target=server.serve_forever, args=(0.05,), daemon=True).start()
+        self.addCleanup(server.shutdown)
+        return f"kafka://127.0.0.1:{server.server_address[1]}"
+
+    def test_a_topic_meets_a_limit_until_a_marker_follows_its_last_record(self):
+        cluster = self.enterContext(Cluster({"out": self.OUTPUT}))
+        self.latency("50ms", f"{cluster.url}/out", status=0)
+        cluster.append_commit_marker("out", 1)
+        self.latency("49ms", f"{cluster.url}/out", status=1)
+        self.assertIn("suggest transactions", self.latency("50ms", f"{cluster.url}/out", status=6))
+
+    def test_a_marker_may_lie_behind_an_open_transaction_but_not_in_a_topic_that_only_grows(self):
+        read_uncommitted, read_committed = 0, 1
+        cluster = self.enterContext(Cluster({"growing": self.OUTPUT, "open": self.OUTPUT + self.OUTPUT[:2]}))
+        growing = self.relay(cluster, read_uncommitted, end=20, reported_end=19)
+        self.latency("50ms", f"{growing}/growing", status=0)
+        held_back = self.relay(cluster, read_committed, end=21, reported_end=20)
+        self.assertIn("suggest transactions", self.latency("50ms", f"{held_back}/open", status=6))
+
+    def test_each_part_of_an_output_must_show_its_commits(self):
+        cluster = self.enterContext(Cluster({"early": self.OUTPUT[:20], "late": self.OUTPUT[20:]}))
+        self.latency("50ms", f"{cluster.url}/early", f"{cluster.url}/late", status=0)
+        self.write("sink/part-0-0", lines(self.OUTPUT[20:]))
+        self.assertIn("only after their commit", self.latency("50ms", f"{cluster.url}/early", "sink", status=6))
 
 
 class Recovering(VerifyCase):

@@ -11,7 +11,7 @@ import sys
 import unittest
 from contextlib import closing
 
-from verifying import VerifyCase, kinesis, lines, spark_batch
+from verifying import START, VerifyCase, kinesis, lines, spark_batch
 
 VALUES = [{"id": i} for i in range(1, 4)]
 LOST_AND_DUPLICATED = {"lost": 1, "duplicated": 1, "extra_copies": 1}
@@ -117,6 +117,15 @@ class Folders(Sources):
         for name in "part[1].parquet", "x=5/part.parquet":
             self.by_id(name, "--compare", "x", status=0)
             self.verify("--input", name, "--sql", "all.sql", "--output", "in", status=0)
+
+    @unittest.skipUnless(shutil.which("duckdb"), "no duckdb to read Parquet with")
+    def test_a_parquet_file_can_break_a_time_limit_but_not_meet_it(self):
+        script = f"COPY (SELECT range id, {START} + 100 * range + 50 written FROM range(40)) TO 'out.parquet'"
+        subprocess.run(["duckdb", "-c", script], cwd=self.folder, check=True)
+        self.write("in", lines([{"id": i, "ts": START + 100 * i} for i in range(40)]))
+        for limit, status in ("latency.max=49ms", 1), ("latency.max=50ms", 6):
+            self.by_id("out.parquet", "--time", "ts", "--written-at", "written", "--expect", limit, status=status)
+        self.assertIn("only after their commit", self.printed)
 
 
 class Json(Sources):

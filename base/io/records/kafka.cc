@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <array>
 #include <mutex>
+#include <ranges>
 
 #include "base/io/records/deadline.h"
 #include "base/io/records/descriptor.h"
@@ -69,16 +70,22 @@ bool is_retriable(rd_kafka_resp_err_t error) {
 
 void destroy_client(rd_kafka_t* kafka) { rd_kafka_destroy_flags(kafka, RD_KAFKA_DESTROY_F_NO_CONSUMER_CLOSE); }
 
+Result<KafkaProperties> read_properties(const std::string& path) {
+  if (path.empty()) return {};
+  const Result<std::string> text = read_settings_file("--kafka-config", path);
+  if (!text) return std::unexpected(text.error());
+  Result<KafkaProperties> parsed = parse_kafka_properties(*text);
+  if (!parsed) return invalid(fmt::format("--kafka-config {}: {}", path, parsed.error().message), parsed.error().hint);
+  return parsed;
+}
+
 /// A client whose log is never printed; its last error explains a failure, with the secrets removed.
 class Client {
  public:
-  /// A client that asks for a group's offsets must have a group itself, or librdkafka crashes on NOT_COORDINATOR. It
-  /// never subscribes, so it does not join.
-  Result<void> connect(const KafkaAddress& address, const KafkaOptions& options, bool with_group = false) {
-    if (Result<void> read = read_properties(options.properties_file); !read) return read;
+  Result<void> connect(const KafkaAddress& address, KafkaProperties properties) {
+    properties_ = std::move(properties);
     std::map<std::string, std::string> settings = properties_.settings;
     settings.try_emplace("client.id", "wavetank-verify");
-    if (with_group) settings.insert({{"group.id", options.group}, {"enable.auto.commit", "false"}});
     settings.insert({{"bootstrap.servers", address.brokers},
                      {"isolation.level", "read_committed"},
                      {"enable.partition.eof", "true"},
@@ -131,17 +138,6 @@ class Client {
   }
 
  private:
-  Result<void> read_properties(const std::string& path) {
-    if (path.empty()) return {};
-    const Result<std::string> text = read_settings_file("--kafka-config", path);
-    if (!text) return std::unexpected(text.error());
-    Result<KafkaProperties> parsed = parse_kafka_properties(*text);
-    if (!parsed)
-      return invalid(fmt::format("--kafka-config {}: {}", path, parsed.error().message), parsed.error().hint);
-    properties_ = std::move(*parsed);
-    return {};
-  }
-
   static void log(const rd_kafka_t* kafka, int /*level*/, const char* facility, const char* text) {
     auto* const client = static_cast<Client*>(rd_kafka_opaque(kafka));
     if (client == nullptr || std::string_view(facility) != "FAIL") return;
@@ -202,19 +198,22 @@ class TopicReader final : public Messages {
       rd_kafka_consume_stop(topic_.get(), static_cast<int32_t>(i));
   }
 
-  Result<void> open() {
-    if (Result<void> connected = client_.connect(address_, options_); !connected) return connected;
-    topic_.reset(rd_kafka_topic_new(client_.get(), address_.topic.c_str(), nullptr));
-    if (!topic_) return invalid("the topic's name is not valid");
-    Deadline deadline(options_.timeout);
-    const Result<int> count = count_partitions(client_, topic_, deadline, control_);
-    if (!count) return std::unexpected(count.error());
-    partitions_.resize(unfinished_ = static_cast<size_t>(*count));
-    if (Result<void> found = find_offsets(RD_KAFKA_OFFSET_BEGINNING, &Partition::begin); !found) return found;
-    // With read_committed, the end is the last stable offset.
-    if (Result<void> found = find_offsets(RD_KAFKA_OFFSET_END, &Partition::end); !found) return found;
-    for (const Partition& partition : partitions_)
-      control_.total += static_cast<uint64_t>(partition.end - partition.begin) * kAssumedRecordBytes;
+  Result<void> open(bool detect_transactions) {
+    const Result<KafkaProperties> properties = read_properties(options_.properties_file);
+    if (!properties) return std::unexpected(properties.error());
+    // The ends of the log are taken first, so only an open transaction can leave a last stable offset before one.
+    TopicReader log(address_, options_, control_);
+    if (detect_transactions) {
+      KafkaProperties uncommitted = *properties;
+      uncommitted.settings["isolation.level"] = "read_uncommitted";
+      if (Result<void> found = log.find_partitions(std::move(uncommitted)); !found) return found;
+    }
+    if (Result<void> found = find_partitions(*properties); !found) return found;
+    const auto is_stable = [](const auto& pair) { return std::get<0>(pair).end >= std::get<1>(pair).end; };
+    known_stable_ =
+        detect_transactions && std::ranges::all_of(std::views::zip(partitions_, log.partitions_), is_stable);
+    for (const Partition& partition : partitions_) offsets_ += partition.end - partition.begin;
+    control_.total += static_cast<uint64_t>(offsets_) * kAssumedRecordBytes;
     return {};
   }
 
@@ -250,7 +249,13 @@ class TopicReader final : public Messages {
   const rd_kafka_message_t* message() const { return message_.get(); }
   bool keeps_bytes() const override { return true; }
 
-  MessageOrigin origin() const override { return {"Kafka topic", true, static_cast<int64_t>(held_back_)}; }
+  /// The marker of a transaction takes an offset, either before the last stable one or behind an open transaction.
+  MessageOrigin origin() const override {
+    return {.format = "Kafka topic",
+            .live = true,
+            .held_back = held_back_,
+            .may_have_transactions = records_ < offsets_ || !known_stable_};
+  }
 
  private:
   struct Partition {
@@ -259,6 +264,19 @@ class TopicReader final : public Messages {
     int64_t next = RD_KAFKA_OFFSET_BEGINNING;
     bool finished = false;
   };
+
+  Result<void> find_partitions(KafkaProperties properties) {
+    if (Result<void> connected = client_.connect(address_, std::move(properties)); !connected) return connected;
+    topic_.reset(rd_kafka_topic_new(client_.get(), address_.topic.c_str(), nullptr));
+    if (!topic_) return invalid("the topic's name is not valid");
+    Deadline deadline(options_.timeout);
+    const Result<int> count = count_partitions(client_, topic_, deadline, control_);
+    if (!count) return std::unexpected(count.error());
+    partitions_.resize(unfinished_ = static_cast<size_t>(*count));
+    if (Result<void> found = find_offsets(RD_KAFKA_OFFSET_BEGINNING, &Partition::begin); !found) return found;
+    // With read_committed, the end is the last stable offset.
+    return find_offsets(RD_KAFKA_OFFSET_END, &Partition::end);
+  }
 
   /// rd_kafka_query_watermark_offsets asks for both ends at once, and can report success when only one has come.
   Result<void> find_offsets(int64_t logical, int64_t Partition::*member) {
@@ -302,6 +320,7 @@ class TopicReader final : public Messages {
     record.log_append_time = type == RD_KAFKA_TIMESTAMP_LOG_APPEND_TIME;
     if (message_->key != nullptr) record.key.emplace(static_cast<const char*>(message_->key), message_->key_len);
     if (message_->payload != nullptr) record.value.emplace(static_cast<const char*>(message_->payload), message_->len);
+    ++records_;
     control_.done += kAssumedRecordBytes;
   }
 
@@ -314,7 +333,10 @@ class TopicReader final : public Messages {
   Handle<rd_kafka_message_t, rd_kafka_message_destroy> message_;
   std::vector<Partition> partitions_;
   size_t unfinished_ = 0;
+  int64_t offsets_ = 0;  // between the begin and the end of all partitions
+  int64_t records_ = 0;
   int64_t held_back_ = 0;
+  bool known_stable_ = false;  // no transaction was open
 };
 
 rd_kafka_resp_err_t read_offsets(rd_kafka_event_t* event, GroupOffsets& offsets) {
@@ -361,10 +383,10 @@ Result<KafkaAddress> parse_kafka_address(std::string_view location) {
   return KafkaAddress{std::string(location.substr(0, slash)), std::string(location.substr(slash + 1))};
 }
 
-Result<std::unique_ptr<Messages>> open_topic(const KafkaAddress& address, const KafkaOptions& options,
-                                             Control& control) {
+Result<std::unique_ptr<Messages>> open_topic(const KafkaAddress& address, const KafkaOptions& options, Control& control,
+                                             bool detect_transactions) {
   auto reader = std::make_unique<TopicReader>(address, options, control);
-  if (const Result<void> opened = reader->open(); !opened) return std::unexpected(opened.error());
+  if (const Result<void> opened = reader->open(detect_transactions); !opened) return std::unexpected(opened.error());
   return reader;
 }
 
@@ -373,10 +395,15 @@ const rd_kafka_message_s* latest_message(const Messages& topic) {
 }
 
 Result<GroupOffsets> fetch_group_offsets(const KafkaAddress& address, const KafkaOptions& options, Control& control) {
+  Result<KafkaProperties> properties = read_properties(options.properties_file);
+  if (!properties) return std::unexpected(properties.error());
+  // A client that asks for a group's offsets must have a group itself, or librdkafka crashes on NOT_COORDINATOR. It
+  // never subscribes, so it does not join.
+  properties->settings.insert({{"group.id", options.group}, {"enable.auto.commit", "false"}});
   // A client remembers the coordinator even after NOT_COORDINATOR, so each attempt has a new one.
   for (Deadline deadline(options.timeout);;) {
     Client client;
-    if (const Result<void> connected = client.connect(address, options, true); !connected)
+    if (const Result<void> connected = client.connect(address, *properties); !connected)
       return std::unexpected(connected.error());
     const Topic topic(rd_kafka_topic_new(client.get(), address.topic.c_str(), nullptr));
     if (!topic) return invalid("the topic's name is not valid");

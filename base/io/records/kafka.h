@@ -28,8 +28,9 @@ inline bool is_kafka_address(std::string_view location) { return location.starts
 Result<KafkaAddress> parse_kafka_address(std::string_view location);
 
 /// The committed records that the topic has now, from its earliest offsets. `control` must outlive the reader.
-Result<std::unique_ptr<Messages>> open_topic(const KafkaAddress& address, const KafkaOptions& options,
-                                             Control& control);
+/// Only with `detect_transactions`, which takes a second connection, can its origin() rule transactions out.
+Result<std::unique_ptr<Messages>> open_topic(const KafkaAddress& address, const KafkaOptions& options, Control& control,
+                                             bool detect_transactions = false);
 /// librdkafka's form of the record that a reader from open_topic() has just returned. It has the headers.
 const rd_kafka_message_s* latest_message(const Messages& topic);
 

@@ -63,7 +63,7 @@ class KinesisDump final : public Messages {
     return true;
   }
 
-  MessageOrigin origin() const override { return {"Kinesis records"}; }
+  MessageOrigin origin() const override { return {.format = "Kinesis records", .may_have_transactions = false}; }
   bool keeps_bytes() const override { return true; }
 
  private:

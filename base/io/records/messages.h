@@ -27,9 +27,10 @@ struct KafkaRecord {
 };
 
 struct MessageOrigin {
-  std::string format;     ///< "kcat dump"
-  bool live = false;      ///< read from a broker, with read_committed
-  int64_t held_back = 0;  ///< offsets behind an open transaction, or written during the reading
+  std::string format;                 ///< "kcat dump"
+  bool live = false;                  ///< read from a broker, with read_committed
+  int64_t held_back = 0;              ///< offsets behind an open transaction, or written during the reading
+  bool may_have_transactions = true;  ///< false only if the source rules them out
 };
 
 class Messages {

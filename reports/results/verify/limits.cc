@@ -53,10 +53,10 @@ std::optional<Remark> commit_doubt(const TimingFigure& figure, const SourceSumma
           "The offsets of {} suggest transactions, and a consumer waits for their commit. To measure that, copy the "
           "topic with a read_committed consumer during the test, and verify the copy.",
           output.name));
-    case HiddenCommits::kNoOffsets:
+    case HiddenCommits::kDump:
       return because(fmt::format(
-          "{} has no offsets, so it does not show whether a consumer waited for the commit of a transaction. Dump the "
-          "topic with its partitions and offsets.",
+          "{} is a dump, which does not show whether a consumer waited for the commit of a transaction. Verify the "
+          "topic itself (kafka://), or a copy that a read_committed consumer has written during the test.",
           output.name));
     case HiddenCommits::kSink:
       return because(fmt::format(

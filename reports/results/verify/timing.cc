@@ -173,7 +173,7 @@ OutputTiming timing_of(const Verification& verification, const OutputResult& out
     timing.remarks.push_back(fmt::format(
         "{} results were written before they were due and have no latency; check the clocks and the time zone.",
         latencies.negative));
-  if (output.source.skipped_offsets > 0)
+  if (output.source.skipped_offsets > 0 || output.source.hidden_commits == HiddenCommits::kTransactions)
     timing.remarks.emplace_back("Times of writing do not include the wait until the transaction is committed.");
   const faults::OutputGap gap = longest_output_gap(output);
   timing.consumer = {gap, latency_of(output)};

@@ -24,11 +24,11 @@ using Guarantee = oracle::Guarantee;
 /// Why a reader may have seen the records later than they were written.
 enum class HiddenCommits : uint8_t {
   kNone,
-  kTransactions,  ///< the offsets have gaps
-  kNoOffsets,     ///< a dump of a topic without them
-  kSink,          ///< a folder, several files or a database
+  kTransactions,  ///< a topic has offsets without a record, or an open transaction
+  kDump,          ///< a dump does not show a marker that follows the last record
+  kSink,          ///< a folder, several files or a table
 };
-BOOST_DESCRIBE_ENUM(HiddenCommits, kNone, kTransactions, kNoOffsets, kSink)
+BOOST_DESCRIBE_ENUM(HiddenCommits, kNone, kTransactions, kDump, kSink)
 
 /// One input or output as it was read. Every shard reads all of it.
 struct SourceSummary {

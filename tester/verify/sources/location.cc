@@ -109,7 +109,7 @@ Result<void> Location::open(const io::Descriptor& copy) {
   if (records::is_kafka_address(location))
     return records::parse_kafka_address(location)
         .and_then([&](const records::KafkaAddress& address) {
-          return records::open_topic(address, options_.kafka, control_);
+          return records::open_topic(address, options_.kafka, control_, /*detect_transactions=*/true);
         })
         .transform([&](std::unique_ptr<records::Messages> topic) { messages_ = std::move(topic); });
   const bool database = records::is_database(location);
@@ -314,11 +314,13 @@ bool Location::has_unlisted_fields() const {
   return reader_ ? reader_->info().has_unlisted_columns : value_fields_ && value_fields_->info().has_unlisted_columns;
 }
 
-void Location::describe(SourceSummary& summary) const {
+void Location::describe(SourceSummary& summary, bool alone) const {
   if (messages_) {
     const records::MessageOrigin origin = messages_->origin();
     summary.format = origin.format;
     summary.live = origin.live;
+    if (origin.may_have_transactions)
+      summary.hidden_commits = origin.live ? HiddenCommits::kTransactions : HiddenCommits::kDump;
     if (origin.held_back > 0)
       summary.remarks.push_back(
           {Remark::Kind::kNote, "open-transaction",
@@ -327,6 +329,9 @@ void Location::describe(SourceSummary& summary) const {
                origin.held_back)});
   } else {
     summary.format = !format_.empty() ? format_ : empty_ ? "empty" : table_ ? "CSV" : "JSON lines";
+    // A Parquet file is unreadable until it is closed.
+    if (!alone || format_ == "Parquet" || records::is_database(address_.location))
+      summary.hidden_commits = HiddenCommits::kSink;
   }
   if (avro_) avro_->describe(summary);
   for (const std::string& detail : detected_) summary.format += ", " + detail;

@@ -68,8 +68,9 @@ class Location {
   bool has_unlisted_fields() const;
   /// Whether the text has ended, and its last line had no line end.
   bool ends_without_newline() const { return unterminated_; }
-  /// Adds the format and what was assumed.
-  void describe(SourceSummary& summary) const;
+  /// Adds the format, what was assumed, and which commits may be hidden. `alone`: it is the whole source, and was not
+  /// found in a folder.
+  void describe(SourceSummary& summary, bool alone) const;
 
  private:
   Result<records::StreamPointer> open_stream();

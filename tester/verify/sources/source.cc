@@ -222,9 +222,10 @@ void Source::finish_current() {
   if (empty && parts_.size() > 1 && !part().found)
     add_file_remark(summary_.remarks, {Remark::Kind::kNote, "empty-file", part().name + " has no records."});
   SourceSummary own;
-  current_->describe(own);
+  current_->describe(own, parts_.size() == 1 && !part().found);
   if (!empty || summary_.records == 0) summary_.format = own.format;
   summary_.live |= own.live;
+  if (summary_.hidden_commits == HiddenCommits::kNone) summary_.hidden_commits = own.hidden_commits;
   for (Remark& remark : own.remarks) {
     if (parts_.size() > 1) remark.text.insert(0, part().name + ": ");
     add_file_remark(summary_.remarks, remark);
@@ -458,13 +459,7 @@ SourceSummary Source::summary() const {
   const bool in_folder = std::ranges::any_of(parts_, &Part::found);
   if (parts_.size() > 1 && in_folder) summary.format = fmt::format("{} files, {}", parts_.size(), summary.format);
   partitions_.describe(summary);
-  if (summary.partitions > 0) {
-    if (summary.skipped_offsets > 0) summary.hidden_commits = HiddenCommits::kTransactions;
-  } else if (clock_ != OutputClock::kNone) {
-    summary.hidden_commits = HiddenCommits::kNoOffsets;
-  } else if (in_folder || parts_.size() > 1 || (!parts_.empty() && records::is_database(parts_[0].address.location))) {
-    summary.hidden_commits = HiddenCommits::kSink;
-  }
+  if (summary.skipped_offsets > 0) summary.hidden_commits = HiddenCommits::kTransactions;
   return summary;
 }
 
