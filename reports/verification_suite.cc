@@ -46,7 +46,7 @@ void add_output_timing(const verify::Verification& verification, const verify::O
   }
   run.recovery_rule = harness::kRecoveryRule;
   if (verification.shards == 1) scenario.recovery_limit = verification.limits.recovery_time;
-  verify::LimitVerdicts limits = verify::judge_limits(verification, output.source, timing.consumer, timing.recoveries);
+  verify::LimitVerdicts limits = verify::judge_limits(verification, output, timing);
   std::ranges::move(limits.findings, std::back_inserter(run.findings));
   add_verification_doubts(limits.doubts, scenario);
   run.caveats.insert(run.caveats.end(), timing.remarks.begin(), timing.remarks.end());

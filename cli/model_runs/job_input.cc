@@ -176,7 +176,7 @@ Result<void> JobInput::read(const engine::VertexSpec& vertex, Source& source) {
     const bool is_pending = pending.contains(record);
     if (!is_pending) part.committed = part.rows.size();
     const Time time{head->time_ns};
-    const std::optional<Time> latest = extent_.add(source, record, {time, is_pending});
+    const std::optional<Time> latest = extent_.add(source, record, {time, is_pending}, options_);
     if (options_.allow_late && window && latest && !is_pending && tumbling_end(time, *window) + grace <= *latest)
       ++extent_.late;
     bytes_ += evaluation_bytes(vertex.schema.width());

@@ -97,7 +97,9 @@ struct Options {
   bool discovers_fields() const { return compare_shared_fields && compare.empty(); }
   /// Whether the id or key with this hash belongs to this shard.
   bool owns(uint64_t hash) const { return shards == 1 || mix64(hash) % shards == shard - 1; }
-  bool excludes(Time at) const { return at != Time::never() && ((from && at < *from) || (until && at > *until)); }
+  bool excludes(Time at) const { return precedes(at) || (at != Time::never() && until && at > *until); }
+  /// Excluded records from before `from` are left out of the timeline, whose resolution depends on its length.
+  bool precedes(Time at) const { return from && at < *from; }
 };
 
 }  // namespace wavetank::verify

@@ -354,10 +354,65 @@ class Timing(ById):
         self.by_id(kcat(self.SOURCE), kcat(self.SOURCE), *named, status=6)
         self.assertIn("event time", " ".join(self.printed.split()))
 
+    def test_a_clock_that_is_behind_meets_no_limit_on_the_latency(self):
+        copy = lines([{"id": r.value["id"], "seen": r.time - 5000} for r in self.SINK])
+        self.by_id(kcat(self.SOURCE), copy, "--written-at", "seen", "--expect", "latency.max=6s", status=6)
+        self.assertIn("only 67 of 600 results have a latency", self.printed)
+
     def test_a_pause_of_the_input_is_no_gap(self):
         source = self.SOURCE[:100] + self.SOURCE[400:]
         sink = lines([{"id": r.value["id"], "at": r.time + 50} for r in source])
         self.by_id(kcat(source), sink, "--written-at", "at", "--expect", "output_gap=200ms", status=0)
+
+
+class History(ById):
+    """The topics hold more than the test, whose input is a record every 100 ms from 08:00:00 on."""
+
+    TEST = range(0, 200_000, 100)
+    DAY_BEFORE = range(-86_400_000, 0, 10_000)
+    FROM = "--from", "2024-05-03T08:00:00Z"
+
+    def limit(self, times, outages, *options, status, repeated=()):
+        """Each outage is a start and a length in milliseconds. The job then catches up at three times the rate."""
+
+        def seen(time):
+            return max([time + 30, *(at + length + (time - at) // 3 for at, length in outages if time >= at)])
+
+        source = [{"id": time, "ts": START + time} for time in times]
+        sink = [{"id": time, "seen": START + seen(time)} for time in times] + list(repeated)
+        timed = "--time", "ts", "--written-at", "seen", "--fault-at", "2024-05-03T08:00:50Z", "--expect"
+        self.by_id(lines(source), lines(sink), *timed, *options, status=status)
+
+    def test_a_coarse_timeline_blames_no_job_and_from_refines_it(self):
+        case = [*self.DAY_BEFORE, *self.TEST], [(50_000, 3000)]
+        for name in "recovery_time", "output_gap":
+            self.limit(*case, f"{name}=6s", status=6)
+            self.assertIn("resolution of 32.8 s", self.printed)
+            self.limit(*case, f"{name}=6s", *self.FROM, status=0)
+            self.limit(*case, f"{name}=2s", *self.FROM, status=1)
+        self.limit(*case, "recovery_time=1min", status=0)
+        self.assertIn("too long", self.printed)
+
+    def test_a_coarse_timeline_still_shows_an_outage_far_beyond_the_limit(self):
+        for name in "recovery_time", "output_gap":
+            self.limit([*self.DAY_BEFORE, *self.TEST], [(50_000, 90_000)], f"{name}=10s", status=1)
+
+    def test_a_pause_of_the_input_within_the_resolution_is_not_blamed_on_the_job(self):
+        times = [time for time in [*self.DAY_BEFORE, *self.TEST] if not 60_000 < time < 100_000]
+        self.limit(times, [], "output_gap=10s", status=6)
+        self.limit(times, [], "output_gap=10s", *self.FROM, status=0)
+
+    def test_duplicates_do_not_shorten_a_gap_in_a_coarse_timeline(self):
+        repeated = [{"id": time, "seen": START + time + 65_000} for time in range(35_000, 50_000, 100)]
+        case = [*self.DAY_BEFORE, *self.TEST], [(50_000, 65_000)], "output_gap=60s", "--guarantee", "at-least-once"
+        self.limit(*case, repeated=repeated, status=6)
+        self.limit(*case, *self.FROM, repeated=repeated, status=1)
+
+    def test_the_outage_of_an_earlier_test_hides_no_recovery(self):
+        case = range(-900_000, 200_000, 100), [(-250_000, 60_000), (50_000, 50_000)], "recovery_time=10s"
+        self.limit(*case, status=6)
+        self.assertIn("With them, it is 1 min 15 s", self.printed)
+        self.limit(*case, *self.FROM, status=1)
 
 
 class Reports(ById):

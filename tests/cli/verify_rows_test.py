@@ -54,6 +54,14 @@ class Windows:
         )
         self.assertIn("window ending 08:00:30: 1 missing", self.printed)
 
+    def test_the_timeline_begins_at_from(self):
+        yesterday = [{**order, "ts": order["ts"] - 86_400_000} for order in ORDERS[:20]]
+        rows = [{**row, "at": row["window_end"] + 2000} for row in totals(yesterday + ORDERS)]
+        for options, first in ([], yesterday[0]), (["--from", str(START)], ORDERS[0]):
+            self.check(yesterday + ORDERS, rows, "--written-at", "at", *options, status=0)
+            (output,) = self.results()["verification"]["outputs"]
+            self.assertEqual(output["timeline"]["buckets"][0]["start_ns"], first["ts"] * 10**6)
+
     def test_wrong_windows_are_named_with_their_difference(self):
         rows = totals(ORDERS[:4] + ORDERS[5:] + ORDERS[11:12])
         self.assertEqual(

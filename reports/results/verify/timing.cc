@@ -39,22 +39,26 @@ Time last_input_of(const Timeline& timeline) {
   return last;
 }
 
-faults::OutputGap longest_output_gap(const OutputResult& output) {
+/// The timeline tells only in which bucket the input resumed after a pause, so each assumption gives another gap.
+enum class InputResumed : uint8_t { kEarliest, kLatest };
+
+faults::OutputGap longest_output_gap(const OutputResult& output, InputResumed assumption) {
   const Timeline& timeline = output.timeline;
+  const bool latest = assumption == InputResumed::kLatest;
+  const Duration shortest_pause = latest ? 1_s : std::max(timeline.width * 2, 1_s);
   const bool has_input = last_input_of(timeline) != Time{};
   // If every result has a latency, a bucket without one holds only duplicates.
   const bool all_timed = output.counts.matched > 0 && sample_size(output.latencies) == output.counts.matched;
   faults::GapMeter gaps(output.source.name);
   Time input_resumed = Time::never();
   for (const Bucket& bucket : timeline.buckets) {
-    if (bucket.input > 0) input_resumed = std::min(input_resumed, bucket.start);
+    if (bucket.input > 0) input_resumed = std::min(input_resumed, bucket.start + (latest ? timeline.width : 0_s));
     if (bucket.output == 0 || (all_timed && bucket.latency < 0_s)) continue;
     if (gaps.since() != Time::never() && has_input) {
       // A pause of the input is no gap of the output, unless a backlog was waiting.
       Time waiting = input_resumed;
       if (bucket.latency >= 0_s) waiting = std::min(waiting, bucket.last_output - bucket.latency);
-      if (waiting > gaps.since() + std::max(timeline.width * 2, 1_s))
-        gaps.begin_at(std::min(waiting, bucket.first_output));
+      if (waiting > gaps.since() + shortest_pause) gaps.begin_at(std::min(waiting, bucket.first_output));
     }
     gaps.add(bucket.first_output);
     gaps.begin_at(bucket.last_output);
@@ -107,14 +111,15 @@ void censor_at_input_end(const Timeline& timeline, std::vector<faults::Episode>&
   shift(origin);
 }
 
+/// The usual delays are those before `calm_until`, or those of the calmest part of the output if it begins later.
 std::vector<faults::Episode> recoveries_of(const OutputResult& output, const faults::OutputGap& gap,
-                                           std::span<const Time> times) {
+                                           std::span<const Time> times, Time calm_until) {
   faults::OutputSeries series;
   for (const Bucket& bucket : output.timeline.buckets)
     if (bucket.latency >= 0_s && bucket.output > 0)
       series.add({bucket.first_output, bucket.last_output,
                   bucket.least_latency < 0_s ? bucket.latency : bucket.least_latency, bucket.latency});
-  const faults::SinkOutput sink(series, times.front());
+  const faults::SinkOutput sink(series, calm_until);
   const std::vector<faults::LedgerEntry> ledger = ledger_of(times);
   std::vector<faults::Episode> recoveries;
   for (faults::Episode& episode :
@@ -152,10 +157,35 @@ void add_recoveries(const Verification& verification, const OutputResult& output
       timing.remarks.push_back(fmt::format("The data ends before the fault at {}.", to_iso8601(fault.ns)));
   }
   if (times.empty()) return;
-  timing.recoveries = recoveries_of(output, gap, times);
+  timing.recoveries = recoveries_of(output, gap, times, times.front());
+  const faults::Episode longest = longest_recovery(timing.recoveries);
+  if (const Duration error = timing.resolution_error;
+      longest.total() > 0_s && error > std::max(1_s, longest.total() / 10))
+    timing.remarks.push_back(fmt::format(
+        "The recovery time may be up to {} too long, because the data covers a long time. --from refines it.",
+        for_people(std::min(error, longest.total()))));
+  // An outage of an earlier test is taken for the job's usual behaviour, and so hides a recovery of the same length.
+  const faults::Episode strict = longest_recovery(recoveries_of(output, gap, times, Time{}));
+  if (longest.censored || (!strict.censored && strict.total() <= longest.total())) return;
+  timing.discounted_recovery = strict;
+  if (strict.censored || strict.total() > longest.total() + faults::kRecoveryHold)
+    timing.remarks.push_back(
+        fmt::format("The recovery time leaves out delays like those before the fault. With them, it is {}{}.",
+                    strict.censored ? "more than " : "", for_people(strict.total())));
 }
 
 }  // namespace
+
+faults::Episode longest_recovery(std::span<const faults::Episode> recoveries) {
+  faults::Episode longest;
+  bool censored = false;
+  for (const faults::Episode& episode : recoveries) {
+    if (episode.total() > longest.total()) longest = episode;
+    censored |= episode.censored;
+  }
+  longest.censored = censored;
+  return longest;
+}
 
 OutputTiming timing_of(const Verification& verification, const OutputResult& output) {
   OutputTiming timing;
@@ -175,8 +205,10 @@ OutputTiming timing_of(const Verification& verification, const OutputResult& out
         latencies.negative));
   if (output.source.skipped_offsets > 0 || output.source.hidden_commits == HiddenCommits::kTransactions)
     timing.remarks.emplace_back("Times of writing do not include the wait until the transaction is committed.");
-  const faults::OutputGap gap = longest_output_gap(output);
+  const faults::OutputGap gap = longest_output_gap(output, InputResumed::kEarliest);
   timing.consumer = {gap, latency_of(output)};
+  timing.resolution_error = output.timeline.width * 2;
+  timing.shortest_gap = longest_output_gap(output, InputResumed::kLatest).length;
   if (gap.length < output.timeline.width) {
     // Gaps within one bucket are not recorded.
     timing.consumer->longest_gap.length = output.timeline.width;

@@ -201,7 +201,7 @@ Result<void> check_types(const FieldChoice& fields, const Options& options) {
 
 Result<Verification> judge_sides(Side& input, Side& output, const FieldChoice& known, const JoinSettings& settings) {
   const Options& options = settings.options;
-  if ((options.from || options.until) && input.records() > 0 && input.timeline.timeline().buckets.empty())
+  if ((options.from || options.until) && input.records() > 0 && !input.has_times)
     return records::invalid("--from and --until need the times of the input", "name the field with --time");
   if (const Result<void> typed = check_types(known, options); !typed && input.records() > 0 && output.records() > 0)
     return std::unexpected(typed.error());
@@ -214,7 +214,6 @@ Result<Verification> judge_sides(Side& input, Side& output, const FieldChoice& k
                       .clock = options.written_at.empty() ? output.source().clock() : OutputClock::kWritten,
                       .timeline = input.timeline.timeline()};
   for (const ComparedField& field : input.fields()) result.compared.push_back(field.name);
-  add(result, {.timeline = output.timeline.timeline()});
   const Result<OutputResult> joined = compare_sides(input, output, settings);
   if (!joined) return std::unexpected(joined.error());
   add(result, *joined);

@@ -74,7 +74,7 @@ class IdJoin {
         distinct_(upsert_ || settings.options.deduplicated),
         compared_(input.words() > 0),
         ordered_(distinct_ && compared_),
-        detailed_(compared_ || !input.timeline.timeline().buckets.empty()),
+        detailed_(compared_ || input.has_times),
         spelling_doubt_(spelling_doubt(first_respelled_field(input, output, settings))) {
     for (const ComparedField& field : input.fields())
       if (settings.counts_fields) result_.changed_fields.push_back({field.name, field.named});
@@ -175,7 +175,10 @@ class IdJoin {
   void add_output(const IdEntry& entry, size_t id) {
     IdTally& tally = tallies_[id];
     ++tally.output;
-    if (tally.required + tally.pending == 0) {
+    const bool unmatched = tally.required + tally.pending == 0;
+    const bool earlier = (unmatched || tally.outside != 0) && settings_.options.precedes(entry.time);
+    if (entry.time != Time::never() && !earlier) timeline_.add_output(entry.time);
+    if (unmatched) {
       if (tally.output <= output_.possible_headers(entry.hash))
         undecided(header_doubt());
       else if (tally.output == 1 || !upsert_)

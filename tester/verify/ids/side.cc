@@ -111,8 +111,10 @@ Result<void> Side::add(const SourceRecord& record, PendingInput& pending) {
     if (!order) return std::unexpected(order.error());
     order_ = *order;
   }
-  if (entry.time != Time::never() && input) ++timeline.at(entry.time).input;
-  if (entry.time != Time::never() && !input) timeline.add_output(entry.time);
+  if (entry.time != Time::never() && input) {
+    has_times = true;
+    if (!options_.precedes(std::max(entry.time, event_time))) ++timeline.at(entry.time).input;
+  }
   if (records_ == 0 && !has_time_field_ && source_.message() == nullptr) id_bytes_ = offsetof(IdEntry, time);
   store(entry, {record.partition, record.position, entry.time, options_.redact ? "" : id.substr(0, kJournalIdBytes)});
   return {};

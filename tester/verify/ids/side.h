@@ -115,8 +115,9 @@ class Side {
   }
 
   Marks marks;
-  TimelineRecorder timeline;
-  std::string example;  ///< the first id
+  TimelineRecorder timeline;  ///< only of the input
+  bool has_times = false;     ///< likewise
+  std::string example;        ///< the first id
   /// The latest time at which a partition starts that retention has trimmed; nothing if none is, or times are unknown.
   std::optional<Time> retained_since;
 

@@ -41,7 +41,7 @@ Result<bool> InputReader::observe(const SourceRecord& record) {
   const Result<Time> time = options_.time.empty() ? record.timestamp : source_.time_in(record.fields.size() - 1);
   if (!time) return std::unexpected(time.error());
   const bool pending = pending_.contains(record);
-  const std::optional<Time> latest = extent_.add(source_, record, {*time, pending});
+  const std::optional<Time> latest = extent_.add(source_, record, {*time, pending}, options_);
   if (pending || !latest || !options_.allow_late || !options_.window || options_.time.empty()) return !pending;
   const bool late = tumbling_end(*time, *options_.window) + options_.grace <= *latest;
   extent_.late += late ? 1 : 0;

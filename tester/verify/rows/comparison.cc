@@ -238,7 +238,8 @@ class RowComparison {
 
   void store(const StoredRow& stored, const EncodedRow& row) {
     const bool output = stored.version == Version::kOutput;
-    if (output && stored.written != Time::never()) output_timeline_.add_output(stored.written);
+    if (output && stored.written != Time::never() && !options_.precedes(std::max(stored.written, stored.window_end)))
+      output_timeline_.add_output(stored.written);
     SpillStream& stream = (output ? output_streams_ : expected_streams_)[spill_partition(stored.hash)];
     char* const at = stream.reserve(stored.bytes(), store_);
     std::memset(at + stored.bytes() - sizeof(uint64_t), 0, sizeof(uint64_t));

@@ -7,7 +7,8 @@
 
 namespace wavetank::verify {
 
-std::optional<Time> InputExtent::add(const Source& source, const SourceRecord& record, const Observation& observation) {
+std::optional<Time> InputExtent::add(const Source& source, const SourceRecord& record, const Observation& observation,
+                                     const Options& options) {
   if (std::exchange(source_, &source) != &source) of_source_.clear();
   const Time time = observation.event_time;
   if (record.partition >= of_source_.size()) of_source_.resize(record.partition + 1);
@@ -24,7 +25,8 @@ std::optional<Time> InputExtent::add(const Source& source, const SourceRecord& r
   }
   pending += observation.pending ? 1 : 0;
   if (time == Time::never()) return std::nullopt;
-  ++timeline.at(record.timestamp == Time::never() ? time : record.timestamp).input;
+  const Time arrival = record.timestamp == Time::never() ? time : record.timestamp;
+  if (!options.precedes(std::max(arrival, time))) ++timeline.at(arrival).input;
   const std::optional<Time> before = progress->latest;
   if (before && time.ns >= 0) disorder = std::max(disorder, *before - time);
   progress->latest = std::max(before.value_or(time), time);

@@ -24,7 +24,8 @@ class InputExtent {
   };
 
   /// Notes a record of `source`, and returns the latest event time before it in its partition, if there is one.
-  std::optional<Time> add(const Source& source, const SourceRecord& record, const Observation& observation);
+  std::optional<Time> add(const Source& source, const SourceRecord& record, const Observation& observation,
+                          const Options& options);
 
   /// The least, over partitions, of the latest committed event time; nothing without times.
   std::optional<Time> watermark() const;
