@@ -359,6 +359,14 @@ class Timing(ById):
         self.by_id(kcat(self.SOURCE), copy, "--written-at", "seen", "--expect", "latency.max=6s", status=6)
         self.assertIn("only 67 of 600 results have a latency", self.printed)
 
+    def test_outliers_of_the_latency_are_no_earlier_outage(self):
+        draw = random.Random(1)
+        source = [{"id": i, "ts": START + 50 * i} for i in range(6000)]
+        copy = [{"id": r["id"], "seen": r["ts"] + round(draw.lognormvariate(4.5, 1))} for r in source]
+        timed = "--time", "ts", "--written-at", "seen", "--expect", "recovery_time=12s", "--fault-at"
+        for fault in "08:01:00", "08:02:00", "08:03:00", "08:04:00":
+            self.by_id(lines(source), lines(copy), *timed, fault, status=0)
+
     def test_a_pause_of_the_input_is_no_gap(self):
         source = self.SOURCE[:100] + self.SOURCE[400:]
         sink = lines([{"id": r.value["id"], "at": r.time + 50} for r in source])

@@ -111,15 +111,27 @@ void censor_at_input_end(const Timeline& timeline, std::vector<faults::Episode>&
   shift(origin);
 }
 
-/// The usual delays are those before `calm_until`, or those of the calmest part of the output if it begins later.
-std::vector<faults::Episode> recoveries_of(const OutputResult& output, const faults::OutputGap& gap,
-                                           std::span<const Time> times, Time calm_until) {
+faults::OutputSeries series_of(const Timeline& timeline) {
   faults::OutputSeries series;
-  for (const Bucket& bucket : output.timeline.buckets)
+  for (const Bucket& bucket : timeline.buckets)
     if (bucket.latency >= 0_s && bucket.output > 0)
       series.add({bucket.first_output, bucket.last_output,
                   bucket.least_latency < 0_s ? bucket.latency : bucket.least_latency, bucket.latency});
-  const faults::SinkOutput sink(series, calm_until);
+  return series;
+}
+
+/// `sink` without usual noise, and with the peak delay of its calmest part. That part is long enough to have outliers.
+faults::SinkOutput at_its_calmest(faults::SinkOutput sink, const Timeline& timeline) {
+  constexpr Duration kShortestPart = 16_s;
+  TimelineRecorder parts;
+  parts.add({std::max(timeline.width, kShortestPart), timeline.buckets});
+  const Duration peak = faults::SinkOutput(series_of(parts.timeline()), Time{}).usual.delay.peak;
+  sink.usual.delay = {.peak = std::min(peak, sink.usual.delay.peak)};
+  return sink;
+}
+
+std::vector<faults::Episode> recoveries_of(const OutputResult& output, const faults::SinkOutput& sink,
+                                           const faults::OutputGap& gap, std::span<const Time> times) {
   const std::vector<faults::LedgerEntry> ledger = ledger_of(times);
   std::vector<faults::Episode> recoveries;
   for (faults::Episode& episode :
@@ -157,7 +169,8 @@ void add_recoveries(const Verification& verification, const OutputResult& output
       timing.remarks.push_back(fmt::format("The data ends before the fault at {}.", to_iso8601(fault.ns)));
   }
   if (times.empty()) return;
-  timing.recoveries = recoveries_of(output, gap, times, times.front());
+  const faults::SinkOutput sink(series_of(output.timeline), times.front());
+  timing.recoveries = recoveries_of(output, sink, gap, times);
   const faults::Episode longest = longest_recovery(timing.recoveries);
   if (const Duration error = timing.resolution_error;
       longest.total() > 0_s && error > std::max(1_s, longest.total() / 10))
@@ -165,7 +178,8 @@ void add_recoveries(const Verification& verification, const OutputResult& output
         "The recovery time may be up to {} too long, because the data covers a long time. --from refines it.",
         for_people(std::min(error, longest.total()))));
   // An outage of an earlier test is taken for the job's usual behaviour, and so hides a recovery of the same length.
-  const faults::Episode strict = longest_recovery(recoveries_of(output, gap, times, Time{}));
+  const faults::Episode strict =
+      longest_recovery(recoveries_of(output, at_its_calmest(sink, output.timeline), gap, times));
   if (longest.censored || (!strict.censored && strict.total() <= longest.total())) return;
   timing.discounted_recovery = strict;
   if (strict.censored || strict.total() > longest.total() + faults::kRecoveryHold)
