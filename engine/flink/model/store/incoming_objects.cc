@@ -9,7 +9,6 @@
 
 #include "base/ranges.h"
 #include "engine/common/model/events/events.h"
-#include "engine/flink/model/store/catalogue.h"
 #include "wavetank/hash.h"
 
 namespace wavetank::engine::flink {
@@ -249,10 +248,17 @@ void IncomingObjects::drop_untouched(Duration longest) {
   for (const Upload& upload : idle) drop(upload);
 }
 
-void IncomingObjects::drop_before(uint64_t checkpoint) {
+std::vector<std::string> IncomingObjects::names(std::string_view prefix) const {
+  std::vector<std::string> names;
+  for (const auto& [key, upload] : uploads_)
+    if (!upload->finishing && key.first.starts_with(prefix)) names.push_back(key.first);
+  return names;
+}
+
+void IncomingObjects::abandon(const std::string& name) {
   std::vector<Upload> abandoned;
   for (const auto& [key, upload] : uploads_)
-    if (!upload->finishing && checkpoint_of_object(key.first) < checkpoint) abandoned.push_back(upload);
+    if (!upload->finishing && key.first == name) abandoned.push_back(upload);
   for (const Upload& upload : abandoned) drop(upload);
 }
 

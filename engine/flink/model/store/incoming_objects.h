@@ -33,8 +33,10 @@ class IncomingObjects {
   /// Takes the chunk in, and answers when it is on disk, or refuses it.
   void put(Address from, const PutRequest& request, const Bytes& chunk);
   void clean_up();
-  /// Drops the unfinished uploads of the checkpoints before `checkpoint`.
-  void drop_before(uint64_t checkpoint);
+  /// The objects with this prefix whose last chunk has not arrived.
+  std::vector<std::string> names(std::string_view prefix) const;
+  /// Deletes the partial file of this object, if there is one.
+  void abandon(const std::string& name);
   /// Removes what was arriving when an earlier process died.
   void clean_up_after_predecessor();
   size_t size() const { return uploads_.size(); }

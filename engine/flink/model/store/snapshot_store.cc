@@ -11,7 +11,6 @@
 #include "engine/common/model/events/events.h"
 #include "engine/common/model/log/queue_gauge.h"
 #include "engine/common/model/retry/retry_budget.h"
-#include "engine/flink/model/store/catalogue.h"
 #include "engine/flink/model/store/disk_continuations.h"
 #include "engine/flink/model/store/incoming_objects.h"
 #include "engine/flink/model/store/refill.h"
@@ -49,14 +48,14 @@ class SnapshotStore final : public Actor {
     env_->spend(config_.costs.per_message +
                 config_.costs.per_byte_serialised * static_cast<int64_t>(message.body.weighted_size()));
     if (message.type == type_of<PutRequest>)
-      route<PutRequest, PutReply>(from, message, [&](const PutRequest& put) { this->put(from, put, message.body); });
+      route<PutRequest, PutReply>(from, message,
+                                  [&](const PutRequest& put) { incoming_.put(from, put, message.body); });
     else if (message.type == type_of<GetRequest>)
       route<GetRequest, GetReply>(from, message, [&](const GetRequest& get) { this->get(from, get); });
     else if (message.type == type_of<DeleteRequest>)
       route<DeleteRequest, DeleteReply>(from, message, [&](const DeleteRequest& each) { remove(from, each); });
     else if (message.type == type_of<ListRequest>)
-      route<ListRequest, ListReply>(
-          from, message, [&](const ListRequest& list) { env_->send(from, make_message(objects_.list(list))); });
+      route<ListRequest, ListReply>(from, message, [&](const ListRequest& each) { list(from, each); });
     else if (ranges::any_of(sources_, [&](Source& source) { return source.refill.receive(message); }))
       refill();
   }
@@ -106,15 +105,11 @@ class SnapshotStore final : public Actor {
     env_->send(from, make_message(reply));
   }
 
-  /// Flink deletes the partial files of a checkpoint when it aborts it, so they take no space from the next one.
-  /// Without concurrent checkpoints, the first chunk of a checkpoint shows that all earlier ones have ended.
-  void put(Address from, const PutRequest& request, const Bytes& chunk) {
-    if (config_.models_flink() && config_.checkpoint.max_concurrent == 1)
-      if (const uint64_t checkpoint = checkpoint_of_object(request.name); checkpoint > newest_checkpoint_) {
-        newest_checkpoint_ = checkpoint;
-        incoming_.drop_before(checkpoint);
-      }
-    incoming_.put(from, request, chunk);
+  void list(Address from, const ListRequest& request) {
+    ListReply reply = objects_.list(request);
+    if (std::vector<std::string> names = incoming_.names(request.prefix); request.after.empty() && !names.empty())
+      reply.unfinished.value = std::move(names);
+    env_->send(from, make_message(reply));
   }
 
   /// May one more request be begun?
@@ -265,6 +260,7 @@ class SnapshotStore final : public Actor {
       return answer_removal({from, request.request});
     auto removal = std::make_shared<Removal>(Removal{from, request.request, request.names.size(), false});
     for (const std::string& name : request.names) {
+      incoming_.abandon(name);
       if (StoredObject* object = objects_.find(name)) object->deleting = true;
       disk_.then(env_->disk().remove(file_of_object(name)), [this, name, removal](const Result<Bytes>& outcome) {
         removed(name, outcome || missing(outcome), removal);
@@ -313,7 +309,6 @@ class SnapshotStore final : public Actor {
   size_t unread_ = 0;
   bool serving_ = false;
   uint32_t refusals_ = 0;
-  uint64_t newest_checkpoint_ = 0;  ///< of which a chunk has arrived
 };
 
 }  // namespace

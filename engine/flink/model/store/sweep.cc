@@ -56,6 +56,10 @@ void Sweep::listed(const ListReply& reply) {
     if (catalogue_.doomed(name)) doomed_.push_back(name);
   more_ = reply.more && !reply.names.empty();
   if (more_) after_ = reply.names.back();
+  // The partial files of an aborted checkpoint would take the space that the next one needs.
+  if (reply.unfinished.value)
+    for (const std::string& name : *reply.unfinished.value)
+      if (catalogue_.doomed(name)) doomed_.push_back(name);
 }
 
 /// The last question is answered: what is left to ask?

@@ -115,6 +115,8 @@ struct ListReply {
   StoreStatus status = StoreStatus::kOk;
   std::vector<std::string> names;
   bool more = false;  ///< ask again with `after` the last name
+  /// On the first page: the objects that have only a partial file. A DeleteRequest removes these too.
+  Trailing<std::vector<std::string>> unfinished = {};
 };
 
 BOOST_DESCRIBE_STRUCT(PutRequest, (), (request, upload, name, digest, size, offset, shared_weight))
@@ -124,7 +126,7 @@ BOOST_DESCRIBE_STRUCT(GetReply, (), (request, status, offset, size, digest))
 BOOST_DESCRIBE_STRUCT(DeleteRequest, (), (request, names))
 BOOST_DESCRIBE_STRUCT(DeleteReply, (), (request, status))
 BOOST_DESCRIBE_STRUCT(ListRequest, (), (request, prefix, after))
-BOOST_DESCRIBE_STRUCT(ListReply, (), (request, status, names, more))
+BOOST_DESCRIBE_STRUCT(ListReply, (), (request, status, names, more, unfinished))
 
 /// Puts one object. The caller sends what poll() gives to the store, passes in what arrives, and calls poll() after
 /// each receive() and at next_wake(). One chunk is outstanding at a time.

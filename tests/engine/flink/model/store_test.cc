@@ -186,6 +186,22 @@ TEST(Store, a_deletion_is_durable_when_acknowledged_and_a_late_one_is_not_done_a
   EXPECT_EQ(server.names(), std::vector<std::string>{"a"});
 }
 
+TEST(Store, a_partial_file_is_listed_apart_and_can_be_deleted) {
+  StoreServer server;
+  Upload upload("a", object_of(2 * kChunkBytes), RequestConfig{});
+  server.exchange(upload);
+  const auto unfinished = [&] {
+    server.env->deliver(make_message(ListRequest{1, "", ""}));
+    return server.env->take<ListReply>().at(0).unfinished.value;
+  };
+  EXPECT_TRUE(server.names().empty());
+  EXPECT_EQ(unfinished(), std::vector<std::string>{"a"});
+  server.env->deliver(make_message(DeleteRequest{5, {"a"}}));
+  server.env->work();
+  EXPECT_FALSE(unfinished());
+  EXPECT_TRUE(server.files.cached.empty());
+}
+
 TEST(Store, names_are_listed_by_prefix_in_order_and_in_pages) {
   StoreServer server;
   for (int i = 0; i < 1001; ++i) server.files.cached[fmt::format("object/many/{:04}", i)] = "";
