@@ -30,22 +30,27 @@ class Ingest final : public Invariant {
     uint64_t acknowledged = 0;
     uint64_t attempted = 0;
     size_t unread = 0;
+    size_t partly_read = 0;
     for (const IngestEvidence& partition : partitions_) {
-      if (!partition.read || has_unreadable_tail(partition)) {
+      if (!partition.read) {
         ++unread;
         continue;
       }
-      judge_partition(partition);
+      const uint64_t tail = unreadable_tail(partition);
+      if (tail > 0) ++partly_read;
+      judge_partition(partition, tail);
       acknowledged += partition.acknowledged;
       for (const auto& [first, end] : partition.timed_out) acknowledged -= end - first;
       attempted += partition.attempted;
     }
-    if (unread > 0) waivers_.add(WaiverReason::kLogUnreadable);
+    if (unread + partly_read > 0) waivers_.add(WaiverReason::kLogUnreadable);
     if (unread == partitions_.size()) return violations_.finding(unread > 0, "no input log could be read");
     std::string summary = violations_.count() == 0
                               ? fmt::format("{} of {} records acknowledged, all in the log", acknowledged, attempted)
                               : violation_counts();
-    if (unread > 0) summary += fmt::format("; {} of {} partitions could not be read", unread, partitions_.size());
+    if (unread + partly_read > 0)
+      summary +=
+          fmt::format("; {} of {} partitions could not be read in full", unread + partly_read, partitions_.size());
     Finding finding = violations_.finding(attempted > 0, std::move(summary));
     finding.lost = lost_;
     finding.doubled = doubled_;
@@ -54,12 +59,12 @@ class Ingest final : public Invariant {
 
  private:
   /// A Kafka leader with too few in-sync replicas does not advance its high watermark. Acknowledged records that it has
-  /// inherited above that offset are in its log, but no consumer can read them.
-  bool has_unreadable_tail(const IngestEvidence& partition) const {
+  /// inherited above that offset are in its log, but no consumer can read them. Returns their number.
+  uint64_t unreadable_tail(const IngestEvidence& partition) const {
     const auto inherited = inherited_ends_.find(partition.first_id);
     const uint64_t read = partition.intact + partition.logged.size();
-    return inherited != inherited_ends_.end() && read < partition.acknowledged &&
-           partition.acknowledged <= inherited->second;
+    if (inherited == inherited_ends_.end() || read >= partition.acknowledged) return 0;
+    return partition.acknowledged <= inherited->second ? inherited->second - read : 0;
   }
 
   /// "3 records lost, 1 record duplicated".
@@ -74,7 +79,8 @@ class Ingest final : public Invariant {
     return text;
   }
 
-  void judge_partition(const IngestEvidence& partition) {
+  /// The `tail` records after the highest one that was read are not judged.
+  void judge_partition(const IngestEvidence& partition, uint64_t tail) {
     std::vector<uint8_t> seen(partition.attempted);
     std::fill_n(seen.begin(), partition.intact, 1);
     uint64_t highest = partition.intact;  // one past the highest index so far
@@ -100,7 +106,7 @@ class Ingest final : public Invariant {
     for (const auto& [first, end] : partition.timed_out)
       for (uint64_t index = first; index < std::min(end, partition.attempted); ++index) seen[index] = 1;
     for (uint64_t index = 0; index < std::min(partition.acknowledged, partition.attempted); ++index) {
-      if (seen[index]) continue;
+      if (seen[index] || (index >= highest && index < highest + tail)) continue;
       ++lost_;
       violations_.add(fmt::format("{}: record {} was acknowledged but is not in the log", partition.partition, index));
     }
@@ -134,7 +140,7 @@ harness::InvariantDescription ingest_description() {
           .causes =
               "An unclean leader election truncates the log, a broker acknowledges a batch before it is durable, or a "
               "restarted broker forgets producer sequence numbers.",
-          .waivers = {waiver(WaiverReason::kLogUnreadable, "unread partitions")}};
+          .waivers = {waiver(WaiverReason::kLogUnreadable, "unread records")}};
 }
 
 NamedInvariant check_ingest(std::vector<IngestEvidence> partitions, const WaiverReasons& of_run) {

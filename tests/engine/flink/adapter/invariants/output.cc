@@ -133,9 +133,21 @@ TEST(Ingest, judges_the_partitions_that_could_be_read) {
   std::vector<adapter::IngestEvidence> partitions = {sent(4, 3, {100, 101, 102}), sent(4, 3, {})};
   partitions[1].read = false;
   EXPECT_EQ(judged(adapter::check_ingest(partitions)).summary,
-            "unread partitions not checked: the log could not be read back");
+            "unread records not checked: the log could not be read back");
   partitions.erase(partitions.begin());
   EXPECT_EQ(judged(adapter::check_ingest(partitions)).verdict, faults::Verdict::kWaived);
+}
+
+TEST(Ingest, judges_what_is_below_the_high_watermark_of_a_new_leader) {
+  const auto with_inherited_end = [](int64_t end, std::vector<uint64_t> logged) {
+    return judged(adapter::check_ingest({{"events/0", 0, 5, 5, std::move(logged), {}}}),
+                  {{engine::EventKind::kPartitionLed, 0, {0, 0, 2, end}}});
+  };
+  EXPECT_EQ(with_inherited_end(5, {0, 1, 2}).violations, 0u);
+  EXPECT_EQ(with_inherited_end(5, {0, 2}).witnesses,
+            Words{"events/0: record 1 was acknowledged but is not in the log"});
+  EXPECT_EQ(with_inherited_end(6, {0, 1, 1}).witnesses, Words{"events/0 offset 2: record 1 is duplicated"});
+  EXPECT_EQ(with_inherited_end(3, {0, 1, 2}).violations, 2u);
 }
 
 TEST(Ingest, tells_lost_doubled_reordered_unsent_and_altered_records) {
