@@ -37,6 +37,9 @@ class SharedPartition {
     }
   }
 
+  /// To be called for each run, in the order of offsets. Late records and dead letters open a transaction too.
+  void note_transaction(const engine::FetchedRun& run) { newest_by_producer_[run.producer] = run.transaction; }
+
   /// To be called in the order of offsets. `own` is the checkpoint by which `run` is due, or null.
   const CoveredInput* readable_after(const engine::FetchedRun& run, const CoveredInput* own) {
     if (own == nullptr || run.transaction == 0) return own;
@@ -44,7 +47,7 @@ class SharedPartition {
     for (const auto& [producer, due] : due_by_producer_)
       if (producer != run.producer && due->checkpoint > latest->checkpoint) latest = due;
     due_by_producer_[run.producer] = own;
-    if (latest != own || !is_behind_later_abort(run)) return latest;
+    if (latest != own || !(is_behind_later_commit(run) || is_behind_later_abort(run))) return latest;
     const auto next = std::ranges::upper_bound(covered_, own->checkpoint, {}, &CoveredInput::checkpoint);
     return next == covered_.end() ? nullptr : &*next;
   }
@@ -57,6 +60,12 @@ class SharedPartition {
     uint64_t end = 0;
   };
 
+  bool is_behind_later_commit(const engine::FetchedRun& run) const {
+    return ranges::any_of(newest_by_producer_, [&](const auto& each) {
+      return each.first != run.producer && each.second > run.transaction;
+    });
+  }
+
   /// The later transaction held readers back just the same if a failure aborted it. An earlier one was abandoned.
   bool is_behind_later_abort(const engine::FetchedRun& run) const {
     return ranges::any_of(aborted_, [&](const AbortedTransaction& each) {
@@ -68,6 +77,7 @@ class SharedPartition {
   const std::vector<CoveredInput>& covered_;
   std::vector<AbortedTransaction> aborted_;
   std::map<uint64_t, const CoveredInput*> due_by_producer_;
+  std::map<uint64_t, uint64_t> newest_by_producer_;  ///< the number of its latest transaction so far
 };
 
 }  // namespace
@@ -82,6 +92,7 @@ std::vector<DeliveryEvidence> gather_deliveries(const adapter::Deployment& deplo
     for (uint32_t p = 0; p < topic.partitions; ++p) {
       SharedPartition shared(deployment.whole.partitions.at({topic.topic, p}).control, covered);
       const auto add = [&](const adapter::ReadRun& run) {
+        shared.note_transaction(run.run);
         if (run.run.lane != engine::Lane::kResults) return;
         const CoveredInput* first = shared.readable_after(run.run, first_due(due, run));
         if (first != nullptr && first->completed < run.readable)
