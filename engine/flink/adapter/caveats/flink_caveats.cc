@@ -62,6 +62,24 @@ Duration longest_broker_outage(const FinishedRun& run, size_t count) {
   return longest;
 }
 
+/// For how long a coordinator was running while at least half of them were away; kUnbounded if the run ended so.
+Duration time_without_majority(const FinishedRun& run, size_t coordinators) {
+  std::set<NodeId> away;
+  const auto lacks_majority = [&] { return away.size() < coordinators && 2 * away.size() >= coordinators; };
+  Time since;
+  Duration total;
+  for (const faults::NodeMark& mark : run.history.node_marks()) {
+    if (!run.node_names.at(mark.node).starts_with("coordinator")) continue;
+    if (lacks_majority()) total += mark.at - since;
+    since = mark.at;
+    if (mark.state == NodeState::kUp)
+      away.erase(mark.node);
+    else
+      away.insert(mark.node);
+  }
+  return lacks_majority() ? adapter::kUnbounded : total;
+}
+
 /// With `offset_reset: none`, Flink's source fails on deleted input too.
 bool refuses_offset_reset(const harness::Scenario& scenario) {
   return ranges::any_of(adapter::job_of(scenario).vertices, [](const engine::VertexSpec& vertex) {
@@ -185,6 +203,18 @@ class FlinkCaveats {
                           0_s);
   }
 
+  void add_election() {
+    const Duration wait = time_without_majority(run_, adapter::machines_of(scenario_).coordinators);
+    if (wait == 0_s) return;
+    const char* const text =
+        "Half of the JobManagers or more were away, and the model elects a leader only by a majority. Flink elects "
+        "one through Kubernetes or ZooKeeper, so any JobManager that is left takes over.";
+    if (run_.finished)
+      add_timing(kFlinkLeaderElection, text, {.faster = std::min(wait, longest_recovery_)});
+    else
+      add(kFlinkLeaderElection, text, true);
+  }
+
   void add_network() {
     const NetworkExposure network = network_exposure(scenario_, run_);
     if (network.slow_rpcs)
@@ -217,6 +247,14 @@ class FlinkCaveats {
           "The snapshot store was unreachable, and writes were retried for engine.request.delivery_timeout. Flink's "
           "file system client may fail sooner, which fails the checkpoint and by default restarts the job.",
           0_s);
+    const auto corrupts_store = [](const faults::LedgerEntry& fault) {
+      return fault.kind == "misread_disk" && fault.started && ranges::count(fault.roles, "store") != 0;
+    };
+    if (met_.failure_count > 0 && ranges::any_of(run_.ledger, corrupts_store))
+      add_missing_restart(kFlinkStorageRetries,
+                          "The snapshot store returned corrupt data, and the model read it again. Flink fails the "
+                          "restore instead, and restarts the job.",
+                          0_s);
     if (!(met_.trimmed && refuses_offset_reset(scenario_)))
       add_extra_failure({Reason::kSource}, kFlinkSourceRetries,
                         "A source task failed. Flink's KafkaSource instead retries an unreachable broker indefinitely.",
@@ -343,6 +381,7 @@ void add_flink_caveats(const harness::Scenario& scenario, const FinishedRun& run
   caveats.add_connectors();
   caveats.add_costs();
   caveats.add_coordinators();
+  caveats.add_election();
   caveats.add_network();
   caveats.add_timeouts();
   caveats.add_brokers();

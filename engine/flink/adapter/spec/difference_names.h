@@ -40,9 +40,10 @@ inline constexpr DifferenceName kFlinkInFlightRestore{
 inline constexpr DifferenceName kFlinkInlineState{
     "flink-inline-state", "A restore could not read the snapshot store. Flink keeps small state in the JobManager.",
     true};
-inline constexpr DifferenceName kFlinkLeaderElection{"flink-leader-election",
-                                                     "A coordinator was cut off or paused. Flink's lease tolerates a "
-                                                     "short absence, and restarts the job after a longer one."};
+inline constexpr DifferenceName kFlinkLeaderElection{
+    "flink-leader-election",
+    "A coordinator was cut off or paused, or most were away. Flink's lease tolerates a short absence, and its election "
+    "needs no majority of JobManagers."};
 inline constexpr DifferenceName kFlinkNetworkBuffers{"flink-network-buffers",
                                                      "A barrier waited behind full buffers, of which Flink has another "
                                                      "number. Set engine.channel.credits to 2 + 8 / the "
@@ -124,7 +125,8 @@ inline constexpr DifferenceName kFlinkStatelessUpgrade{
     "The upgrade mode is `stateless`, so a deploy, or the operator's restart of a failed job, discards the state. "
     "Accept this if your job can do without it; the model then restores the last checkpoint."};
 inline constexpr DifferenceName kFlinkStorageRetries{
-    "flink-storage-retries", "The snapshot store was unreachable. Flink's file system client can fail the job sooner."};
+    "flink-storage-retries",
+    "The snapshot store was unreachable, or misread. Flink's file system client can fail the job sooner."};
 inline constexpr DifferenceName kFlinkTableRead{
     "flink-table-read",
     "A table read was restarted, and the scenario expects a number of results. Flink CDC can emit fewer changes."};
