@@ -68,14 +68,21 @@ real_short() {
   step "the recipe of Redis, and its control" python3 -B tests/tester/recipes_test.py "$program" -k redis -k each_recipe || return 1
   step "a kill, on a real Kafka" python3 -B tests/tester/kafka_test.py "$program" \
     KafkaTest.test_a_kill_within_a_transaction_loses_and_duplicates_nothing || return 1
-  step "the tutorial's command, and the replay of its failure" python3 -B tests/tester/kafka_test.py "$program" \
-    KafkaTest.test_the_command_of_the_tutorial_finds_a_failure_that_replays || return 1
   step "the proxy, beside direct connections" python3 -B tests/tester/invisible_proxy_test.py "$program" || return 1
-  step "a deploy that renames the consumer group" python3 -B tests/tester/deploy_test.py "$program" || return 1
   step "a bad record that takes its batch with it" python3 -B tests/tester/bad_records_test.py "$program" \
     BadRecords.test_one_bad_record_takes_its_batch_with_it || return 1
+  # The rest runs in virtual time, which needs no idle machine.
+  local several=yes status=0 tutorial
+  step "the tutorial's command, and the replay of its failure" python3 -B tests/tester/kafka_test.py "$program" \
+    KafkaTest.test_the_command_of_the_tutorial_finds_a_failure_that_replays &
+  tutorial=$!
+  trap 'kill $(jobs -p); exit 130' INT TERM
+  step "a deploy that renames the consumer group" python3 -B tests/tester/deploy_test.py "$program" || status=1
   step "a Flink jar, under a kill" python3 -B tests/tester/flink_kinds_test.py "$program" \
-    FlinkKinds.test_a_jar_that_forgets_its_counts_fails_under_a_kill
+    FlinkKinds.test_a_jar_that_forgets_its_counts_fails_under_a_kill || status=1
+  wait "$tutorial" || status=1
+  trap - INT TERM
+  return "$status"
 }
 
 # The arguments select tests, as in `-k celery`. The full check runs those of the recipes' clients in any case.
