@@ -4,7 +4,7 @@ version: 2
 name: real-flink
 summary: A TaskManager is killed between two checkpoints and restarts.
 system: flink
-assume: idle
+assume: idle  # this program is nearly idle and starts without state; remove the line for your own job
 cluster: {workers: {count: 2, slots: 1}, brokers: {count: 1, replication: kafka}}
 job:
   sources: {orders: {partitions: 2, partition_by: key}}

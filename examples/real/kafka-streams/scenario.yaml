@@ -3,7 +3,7 @@
 version: 2
 name: real-kafka-streams
 system: kafka-streams
-assume: idle
+assume: idle  # this program is nearly idle and starts without state; remove the line for your own job
 summary: A Kafka Streams instance is killed and restarts.
 cluster: {workers: {count: 2}, brokers: {count: 1}}
 job:

@@ -21,4 +21,4 @@ engine:
 faults:
   - {id: crash, at: 29s, phase: fixed, kill: owner-of(per_key/0), permanent: true}
 expect:
-  recovery_time: {max: 12s}
+  recovery_time: {max: 10s}

@@ -22,7 +22,7 @@ job:
 workload: {file: ../../orders.csv, key: customer, time: time, value: amount}
 engine:
   checkpoint: {interval: 3s}
-  heartbeat: {interval: 500ms, timeout: 3s}
+  heartbeat: {interval: 500ms, timeout: 3s}  # far below the defaults, so that all three faults fit into the short file
 faults:
   - {id: crash, on: {event: checkpoint.completed, nth: 3, phase: before-notify}, kill: worker-2, restart_after: 4s}
   - {id: cut-off, at: 35s, partition: [coordinator-1, rest], direction: both, for: 5s}

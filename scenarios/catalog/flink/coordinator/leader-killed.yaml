@@ -3,7 +3,7 @@
 version: 2
 extends: ../../bases/flink-totals.yaml
 name: leader-killed
-summary: The leader of three JobManagers crashes; a standby restarts the job.
+summary: The leading JobManager crashes; a standby restarts the job.
 tags: [crash, coordinator, consensus, example]
 cluster: {coordinators: 3}
 faults:

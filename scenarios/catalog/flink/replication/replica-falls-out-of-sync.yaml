@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 # `min_in_sync` is Kafka's min.insync.replicas. The followers on broker-2 cannot fetch, so writes stall for
-# `kafka.replica_lag_time`, which is 30 s by default, and then continue with two replicas.
+# `kafka.replica_lag_time`, shortened here from its default of 30 s, and then continue with two replicas.
 version: 2
 extends: ../../bases/flink-totals.yaml
 name: replica-falls-out-of-sync

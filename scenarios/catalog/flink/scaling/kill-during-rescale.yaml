@@ -11,13 +11,14 @@ cluster:
   coordinators: 3
   workers: {count: 3, slots: 2}
 job:
+  busy: 25%
   sources:
     orders: {partitions: 4, parallelism: 4, out_of_order: 500ms}
   operators:
     per_customer: {from: orders, running_aggregate: {aggregate: sum}}
   sinks:
     totals: {from: per_customer, partitions: 2}
-workload: {rate: 100/s, keys: {count: 100}, duration: 2min, out_of_order: 400ms}
+workload: {rate: 100/s, keys: {count: 100}, duration: 4min, out_of_order: 400ms}
 engine:
   checkpoint: {interval: 2s}
 rescale:

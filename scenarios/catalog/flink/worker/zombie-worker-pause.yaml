@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 # The 70 s pause exceeds the 50 s heartbeat timeout. The job fails over, and the worker then resumes its
-# old tasks, whose writes must be fenced.
+# old tasks, whose results must not be committed.
 version: 2
 extends: ../../bases/flink-totals.yaml
 name: zombie-worker-pause

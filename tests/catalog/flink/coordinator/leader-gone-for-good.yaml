@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 version: 2
 name: leader-gone-for-good
-summary: The leading coordinator is lost with its disk, and the job continues under the remaining two.
+summary: The leading coordinator is lost with its disk, and the job restarts under the remaining two.
 system: flink
 assume: idle
 tags: [power, coordinator, consensus]

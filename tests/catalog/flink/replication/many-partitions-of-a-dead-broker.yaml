@@ -11,7 +11,7 @@ job:
   operators: {per_key: {from: events, window: {tumbling: 1s, aggregate: sum}, parallelism: 3}}
   sinks: {totals: {from: per_key, partitions: 3}}
 workload: {rate: 600/s, keys: {count: 40}, duration: 30s, out_of_order: 200ms}
-engine: {checkpoint: {interval: 2s}, request: {delivery_timeout: 30s}, restart: {strategy: fixed, attempts: 5}}
+engine: {checkpoint: {interval: 2s}, request: {delivery_timeout: 2min}, restart: {strategy: none}}
 faults:
   - {id: gone, at: 8s, power_off: broker-1, permanent: true}
 expect: {guarantee: exactly_once, converge_within: 60s}
