@@ -16,7 +16,7 @@
 #include "cli/common/shrinking.h"
 #include "harness/suite/retrial.h"
 #include "reports/answers/shrunk_text.h"
-#include "reports/text/without_effect.h"
+#include "reports/text/reservations.h"
 #include "reports/text/words.h"
 
 namespace wavetank::cli {

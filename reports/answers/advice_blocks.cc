@@ -14,6 +14,7 @@
 #include "reports/figures/recovery_parts.h"
 #include "reports/figures/worst_run.h"
 #include "reports/text/remedy_text.h"
+#include "reports/text/run_text.h"
 #include "reports/text/slowdown_text.h"
 #include "reports/text/words.h"
 
@@ -145,6 +146,16 @@ class RunAdvice {
 doc::Blocks advice_blocks(const harness::SuiteResult& suite, const ScenarioFigures& one, const harness::RunResult& run,
                           const TerminalOptions& options) {
   return RunAdvice(suite, one, run, options).blocks();
+}
+
+doc::Blocks short_advice_blocks(const harness::SuiteResult& suite, const ScenarioFigures& one) {
+  const harness::RunResult& tried = *worst_run(suite, one);
+  doc::Blocks blocks = sentence_blocks(
+      {time_spent_sentence(*headline_run(suite, one)), shows_remedy(suite, tried) ? remedy_answer(tried) : ""});
+  if (!one.scenario->usual_failure)
+    doc::append(blocks, only_in(doc::kVerbose,
+                                sentence_blocks({one.scenario->phases_tried, basis_note(one.scenario->subject)})));
+  return only_in(doc::kTerminal, blocks);
 }
 
 }  // namespace wavetank::reports

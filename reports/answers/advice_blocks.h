@@ -11,4 +11,8 @@ namespace wavetank::reports {
 doc::Blocks advice_blocks(const harness::SuiteResult& suite, const ScenarioFigures& one, const harness::RunResult& run,
                           const TerminalOptions& options);
 
+/// The same in two sentences, for a terminal that shows the run's details or other scenarios too. The verbose view adds
+/// what the figures rest on. The scenario must have a run.
+doc::Blocks short_advice_blocks(const harness::SuiteResult& suite, const ScenarioFigures& one);
+
 }  // namespace wavetank::reports

@@ -12,15 +12,16 @@
 #include "reports/answers/run_blocks.h"
 #include "reports/answers/run_details.h"
 #include "reports/answers/suite_blocks.h"
-#include "reports/answers/summary.h"
 #include "reports/answers/verdict_blocks.h"
 #include "reports/figures/objective.h"
 #include "reports/figures/worst_run.h"
+#include "reports/text/caveats.h"
 #include "reports/text/drops.h"
 #include "reports/text/exploration_text.h"
 #include "reports/text/margin_text.h"
 #include "reports/text/real_text.h"
 #include "reports/text/remedy_text.h"
+#include "reports/text/reservations.h"
 #include "reports/text/run_text.h"
 #include "reports/text/words.h"
 
@@ -105,7 +106,9 @@ doc::Figures suite_facts(const SuiteResult& suite) {
 }
 
 doc::Section basis_section(const SuiteResult& suite) {
-  doc::Blocks blocks{suite_facts(suite), sentence_list(reservations_of(suite))};
+  std::vector<std::string> reservations = reservations_of(suite);
+  for (std::string& caveat : listed_caveats(suite)) reservations.push_back(std::move(caveat));
+  doc::Blocks blocks{suite_facts(suite), sentence_list(reservations)};
   if (suite.scenarios.size() == 1)
     blocks.emplace_back(
         doc::Section{.title = "Assumptions", .blocks = {sentence_list(assumption_lines(suite.scenarios[0]))}});

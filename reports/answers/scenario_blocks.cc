@@ -9,11 +9,9 @@
 #include "base/ranges.h"
 #include "reports/answers/advice_blocks.h"
 #include "reports/answers/check_findings.h"
-#include "reports/answers/opening.h"
 #include "reports/answers/run_blocks.h"
 #include "reports/answers/run_details.h"
 #include "reports/answers/shown_run.h"
-#include "reports/answers/summary.h"
 #include "reports/answers/verdict_blocks.h"
 #include "reports/figures/fault_table.h"
 #include "reports/figures/objective.h"
@@ -22,9 +20,9 @@
 #include "reports/text/contract_text.h"
 #include "reports/text/drops.h"
 #include "reports/text/margin_text.h"
+#include "reports/text/reservations.h"
 #include "reports/text/run_text.h"
 #include "reports/text/search_text.h"
-#include "reports/text/without_effect.h"
 #include "reports/text/words.h"
 #include "reports/verdict/verdict.h"
 
@@ -88,14 +86,13 @@ class ScenarioAnswer {
     const doc::Blocks checks = check_findings(one_, run_);
     doc::Blocks blocks = only_in(doc::kPage, page_lead());
     doc::append(blocks, only_in(doc::kPage, checks));
-    doc::append(blocks, only_in(brief, {doc::paragraph(simulation_sentence())}));
-    doc::append(blocks, only_in(full, sentence_blocks(opening_of(suite_).lines())));
+    blocks.push_back(doc::paragraph(simulation_sentence(), doc::kTerminal));
     blocks.push_back(doc::paragraph(doc::prose(scenario_.summary), run_.real ? doc::kTerminal : doc::kAlways));
     blocks.push_back(doc::note(doc::prose(setting()), doc::kPage));
     blocks.emplace_back(scenario_chart("key-figures", contents_, one_));
     doc::append(blocks, only_in(doc::kPage, worse_run_blocks(suite_, one_)));
     doc::append(blocks, only_in(run_.real ? doc::kPage : doc::kAlways, {fault_chart(contents_, one_)}));
-    doc::append(blocks, only_in(run_.real ? 0 : doc::kTerminal, {set_apart(checks)}));
+    blocks.push_back(set_apart(only_in(doc::kTerminal, run_.real ? sentence_blocks({harm_sentence()}) : checks)));
     doc::append(blocks, only_in(doc::kPage, {margin_paragraph(scenario_)}));
     blocks.emplace_back(scenario_chart("timeline", contents_, one_));
     doc::append(blocks, only_in(full, details()));
@@ -143,8 +140,16 @@ class ScenarioAnswer {
   doc::Text simulation_sentence() const {
     const harness::Subject& subject = scenario_.subject;
     if (subject.system.empty()) return {};
+    if (run_.real) return doc::prose(setting_sentence(scenario_.name, subject, true));
     return doc::text("A simulation of {}.",
                      doc::join({subject.system, subject.load, scenario_.faults.empty() ? "without faults" : ""}));
+  }
+
+  /// The answer on a real run has no list of checks that would say this.
+  std::string harm_sentence() const {
+    const std::vector<std::string> harm = harm_clauses(run_);
+    const std::string clause = harm.empty() ? harmless_clause(run_) : in_prose(harm);
+    return clause.empty() ? "" : capitalized(clause) + ".";
   }
 
   /// A page is sent on to people who have never heard of the program.
@@ -161,7 +166,7 @@ class ScenarioAnswer {
   }
 
   doc::Blocks details() const {
-    doc::Blocks blocks;
+    doc::Blocks blocks{set_apart(short_advice_blocks(suite_, one_))};
     if (one_.all_runs().size() > 1) {
       blocks.push_back(set_apart(worse_run_blocks(suite_, one_)));
       blocks.push_back(doc::apart(
@@ -190,12 +195,13 @@ class ScenarioAnswer {
     return hazard.text + " `--usual-failures` includes that failure.";
   }
 
-  /// What qualifies the figures above. The verbose view has the `brief` remarks in its opening and its details.
+  /// What qualifies the figures above. The verbose view has the `brief` remarks in its details.
   doc::Blocks remarks() const {
-    std::vector<std::string> brief{usual_figures(), stays_slower_sentence(run_)};
-    if (run_.scale && run_.scale->overloaded) brief.emplace_back("The job cannot keep up with its input.");
-    for (std::string& sentence : ignored_sentences(suite_)) brief.push_back(std::move(sentence));
-    std::vector<std::string> all = weak_fault_sentences(suite_);
+    std::vector<std::string> brief = ignored_sentences(suite_);
+    brief.insert(brief.begin(), usual_figures());
+    std::vector<std::string> all{stays_slower_sentence(run_)};
+    if (run_.scale && run_.scale->overloaded) all.emplace_back("The job cannot keep up with its input.");
+    for (std::string& sentence : weak_fault_sentences(suite_)) all.push_back(std::move(sentence));
     if (scenario_.folded_runs > 0)
       all.push_back(
           fmt::format("A folded job ran {0} seeds and chose the slowest; `--seeds {0}` runs all on the whole job.",

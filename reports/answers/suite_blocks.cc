@@ -10,12 +10,12 @@
 #include "base/counted.h"
 #include "base/ranges.h"
 #include "harness/accounting.h"
-#include "reports/answers/opening.h"
+#include "reports/answers/advice_blocks.h"
+#include "reports/answers/figure_sections.h"
 #include "reports/answers/real_run_blocks.h"
 #include "reports/answers/run_blocks.h"
 #include "reports/answers/run_details.h"
 #include "reports/answers/shown_run.h"
-#include "reports/answers/summary.h"
 #include "reports/answers/verdict_blocks.h"
 #include "reports/figures/failure_groups.h"
 #include "reports/figures/objective.h"
@@ -27,9 +27,9 @@
 #include "reports/text/margin_text.h"
 #include "reports/text/real_text.h"
 #include "reports/text/remedy_text.h"
+#include "reports/text/reservations.h"
 #include "reports/text/scale.h"
 #include "reports/text/sweep_table.h"
-#include "reports/text/without_effect.h"
 #include "reports/text/words.h"
 
 namespace wavetank::reports {
@@ -140,8 +140,8 @@ doc::Blocks check_tallies(const ScenarioFigures& one) {
   return blocks;
 }
 
-/// What the table has no column for.
-doc::Section scenario_notes(const SuiteResult& suite, const ScenarioFigures& one) {
+/// What the table has no column for. Only the scenario of the `quoted` run is explained.
+doc::Section scenario_notes(const SuiteResult& suite, const ScenarioFigures& one, const RunResult* quoted) {
   const bool alone = suite.scenarios.size() == 1;
   const ScenarioResult& scenario = *one.scenario;
   doc::Blocks blocks{doc::paragraph(doc::prose(scenario.standing))};
@@ -151,6 +151,7 @@ doc::Section scenario_notes(const SuiteResult& suite, const ScenarioFigures& one
   for (const harness::LimitVerdict& limit : scenario.limits)
     if (limit.verdict == harness::LimitVerdict::Kind::kHolds)
       blocks.push_back(doc::note(fmt::format("recovery p{} {}", limit.percent, limit.summary)));
+  if (ranges::contains(one.runs, quoted)) doc::append(blocks, short_advice_blocks(suite, one));
   const RunResult* const shown = headline_run(suite, one);
   if (shown != nullptr)
     doc::append(blocks, only_in(alone ? doc::kTerminal : doc::kVerbose, sentence_blocks(scale_lines(*shown))));
@@ -170,8 +171,9 @@ doc::Blocks scenario_list(const SuiteResult& suite, const std::vector<ScenarioFi
     blocks.emplace_back(doc::Finding{Tone::kGood, doc::text("{} passed (--verbose lists them)",
                                                             doc::count(all.size() - listed, "other scenario"))},
                         doc::kBrief);
+  const RunResult* const quoted = quoted_run(suite);
   for (size_t i = 0; i < all.size(); ++i)
-    blocks.emplace_back(scenario_notes(suite, all[i]), i < listed ? doc::kAlways : doc::kVerbose);
+    blocks.emplace_back(scenario_notes(suite, all[i], quoted), i < listed ? doc::kAlways : doc::kVerbose);
   return blocks;
 }
 
@@ -216,7 +218,7 @@ FailureGroup with_runs_first(FailureGroup group, const std::set<const RunResult*
 }
 
 /// The most important sentence comes first, and the last says what the figures are.
-doc::Blocks page_lead_of_suite(const SuiteResult& suite, const std::vector<ScenarioFigures>& all) {
+doc::Blocks lead_of_suite(const SuiteResult& suite, const std::vector<ScenarioFigures>& all, doc::Shown lead_views) {
   const bool searched = suite.exploration || suite.sweep;
   const bool cut_short = suite.runs.empty() || suite.interrupted || suite.stopped_at_max_fail;
   std::string setting = has_real_runs(suite) ? "These are real runs." : "These results come from a simulation.";
@@ -228,8 +230,17 @@ doc::Blocks page_lead_of_suite(const SuiteResult& suite, const std::vector<Scena
                          : " The worst scenario comes first.";
   const std::string lead =
       searched || cut_short ? failures_sentence(suite) : objective_sentence(all, subject_of(suite));
-  return {doc::lead(doc::prose(lead)), doc::paragraph(doc::prose(searched ? first_failure_sentence(suite) : "")),
-          doc::note(setting)};
+  return {doc::lead(doc::prose(lead), lead_views),
+          doc::paragraph(doc::prose(searched ? first_failure_sentence(suite) : ""), doc::kPage),
+          doc::note(setting, doc::kPage)};
+}
+
+/// A search has no table of figures.
+doc::Chart worst_figures_chart(const std::vector<ScenarioFigures>& all) {
+  doc::Figures times;
+  for (const KeyFigure& figure : worst_figures(all))
+    if (figure.is_time() && figure.value) times.figures.push_back({figure.name, "at worst " + figure.text});
+  return {.id = "worst-figures", .fallback = {times}};
 }
 
 /// Each check once, by its worst result in any run.
@@ -242,31 +253,6 @@ CheckCounts distinct_checks(const SuiteResult& suite) {
   constexpr Verdict kWorstFirst[] = {Verdict::kViolated, Verdict::kWaived, Verdict::kHolds, Verdict::kNotExercised};
   for (const auto& [name, seen] : verdicts) counts.add(*std::ranges::find_first_of(kWorstFirst, seen));
   return counts;
-}
-
-/// The whole summary, without what the totals say. A search has no table of figures, so the brief view has those too.
-doc::Blocks whole_summary(const Contents& contents) {
-  const SuiteResult& suite = contents.suite;
-  const std::vector<std::string> in_table =
-      suite.sweep || suite.exploration ? std::vector<std::string>() : figure_sentences(suite);
-  const std::string in_totals = failures_sentence(suite);
-  doc::Blocks blocks;
-  for (const std::string& sentence : summary_of({suite}))
-    if (sentence != in_totals)
-      blocks.push_back(
-          doc::paragraph(doc::prose(sentence), ranges::count(in_table, sentence) != 0 ? doc::kVerbose : doc::kAlways));
-  if (!suite.runs.empty())
-    blocks.push_back(doc::paragraph(doc::text("Checks, by their worst result: {}.", distinct_checks(suite).text())));
-  return blocks;
-}
-
-/// Only what qualifies the verdict.
-doc::Blocks brief_summary(const SuiteResult& suite, const std::vector<ScenarioFigures>& all) {
-  std::vector<std::string> sentences = ignored_sentences(suite);
-  for (std::string& sentence : weak_fault_sentences(suite)) sentences.push_back(std::move(sentence));
-  if (const RunResult* const dropped = most_dropped(suite)) sentences.push_back(drops_advice(suite, *dropped));
-  sentences.insert(sentences.end(), {stall_advice(all), caveat_count(suite)});
-  return sentence_blocks(sentences);
 }
 
 /// Whether an application has passed under the faults of its scenario. The runs without faults are a scenario too.
@@ -306,10 +292,9 @@ doc::Blocks suite_blocks(const Contents& contents, const std::vector<ScenarioFig
                          const TerminalOptions& options) {
   const SuiteResult& suite = contents.suite;
   const RunResult* const quoted = quoted_run(suite);
-  doc::Blocks blocks = only_in(doc::kPage, page_lead_of_suite(suite, all));
   const doc::Shown standing = is_passed_test(suite) ? doc::kVerbose : doc::kTerminal;
-  if (quoted != nullptr) doc::append(blocks, only_in(standing, sentence_blocks(opening_of(suite).lines())));
-  if (suite.sweep || suite.exploration) blocks.emplace_back(doc::Chart{.id = "worst-figures"});
+  doc::Blocks blocks = lead_of_suite(suite, all, static_cast<doc::Shown>(standing | doc::kPage));
+  if (suite.sweep || suite.exploration) blocks.emplace_back(worst_figures_chart(all));
   if (suite.sweep)
     doc::append(blocks, sweep_blocks(*suite.sweep, suite.scenarios));
   else if (!all.empty())
@@ -338,16 +323,22 @@ doc::Blocks suite_blocks(const Contents& contents, const std::vector<ScenarioFig
   return blocks;
 }
 
-doc::Blocks suite_summary_blocks(const Contents& contents, const std::vector<ScenarioFigures>& all) {
-  const SuiteResult& suite = contents.suite;
+doc::Blocks suite_summary_blocks(const SuiteResult& suite, const std::vector<ScenarioFigures>& all) {
   const bool is_test = is_passed_test(suite);
-  const bool has_brief_summary =
-      !suite.sweep && !suite.exploration && !suite.runs.empty() && (is_test || !has_real_runs(suite));
+  const bool counts_caveats = !suite.sweep && !suite.exploration && (is_test || !has_real_runs(suite));
+  const RunResult* const dropped = most_dropped(suite);
   doc::Blocks blocks = sentence_blocks(suite_margin_sentences(suite));
   if (is_test) doc::append(blocks, only_in(doc::kBrief, particular_caveats(suite)));
-  if (has_brief_summary) doc::append(blocks, only_in(doc::kBrief, brief_summary(suite, all)));
-  doc::append(blocks, only_in(has_brief_summary ? doc::kVerbose : doc::kTerminal, whole_summary(contents)));
-  blocks.push_back(doc::paragraph(totals(suite), is_test ? doc::kVerbose : doc::kAlways));
+  doc::append(blocks, sentence_blocks(reservations_of(suite)));
+  doc::append(blocks, sentence_blocks({dropped != nullptr ? drops_advice(suite, *dropped) : "", stall_advice(all)}));
+  if (counts_caveats) blocks.push_back(doc::paragraph(caveat_count(suite), doc::kBrief));
+  doc::Blocks details = sentence_blocks(listed_caveats(suite));
+  if (!suite.runs.empty())
+    details.push_back(doc::paragraph(doc::text("Checks, by their worst result: {}.", distinct_checks(suite).text())));
+  doc::append(blocks, only_in(counts_caveats ? doc::kVerbose : doc::kTerminal, details));
+  blocks.emplace_back(takeovers_section(suite), doc::kVerbose);
+  // As a note, the wall time stays out of the JSON's `answer`.
+  blocks.push_back(doc::note(totals(suite), is_test ? doc::kVerbose : doc::kAlways));
   if (suite.stopped_at_max_fail) blocks.push_back(doc::paragraph("stopped by --max-fail"));
   return only_in(doc::kTerminal, {set_apart(blocks)});
 }

@@ -15,7 +15,7 @@ doc::Blocks suite_blocks(const Contents& contents, const std::vector<ScenarioFig
                          const TerminalOptions& options);
 
 /// The terminal's last lines about a suite: what qualifies the verdict, and the numbers of runs.
-doc::Blocks suite_summary_blocks(const Contents& contents, const std::vector<ScenarioFigures>& all);
+doc::Blocks suite_summary_blocks(const harness::SuiteResult& suite, const std::vector<ScenarioFigures>& all);
 
 /// The failing runs, grouped by what they violate. The brief view shows one of each group, and names the others.
 doc::Blocks failure_group_blocks(const harness::SuiteResult& suite, const std::vector<ScenarioFigures>& all,

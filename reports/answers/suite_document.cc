@@ -14,8 +14,10 @@
 #include "reports/answers/trend_text.h"
 #include "reports/answers/usual_failures_document.h"
 #include "reports/answers/verdict_blocks.h"
+#include "reports/answers/verification_answer.h"
 #include "reports/figures/fault_table.h"
 #include "reports/gate/changes.h"
+#include "reports/text/format_remarks.h"
 #include "reports/text/load_age.h"
 #include "reports/text/margin_text.h"
 #include "reports/text/real_text.h"
@@ -29,8 +31,9 @@ using harness::SuiteResult;
 /// The views, as a union of doc::Shown, in which the suite is told as its only scenario. The others have a table.
 unsigned views_of_one_scenario(const Contents& contents, const TerminalOptions& options) {
   const SuiteResult& suite = contents.suite;
-  if (suite.scenarios.size() != 1 || suite.runs.empty() || suite.sweep || suite.exploration) return 0;
+  if (suite.scenarios.size() != 1 || suite.sweep || suite.exploration) return 0;
   const harness::ScenarioResult& scenario = suite.scenarios.front();
+  if (runs_of_scenario(suite, scenario).empty()) return 0;
   if (scenario.usual_failure || !scenario.standing.empty()) return doc::kPage;
   if (suite.planned <= 1 || scenario.automatic_seeds) return doc::kAlways;
   // Whoever names the seeds wants the tallies over them, and not the details of one.
@@ -67,7 +70,7 @@ doc::Blocks blocks_of_runs(const Contents& contents, const std::vector<ScenarioF
   if (as_table == 0) return blocks;
   doc::append(blocks, only_in(as_table, suite_blocks(contents, all, options)));
   doc::append(blocks, only_in(as_table, page_margins(contents.suite)));
-  doc::append(blocks, only_in(as_table, suite_summary_blocks(contents, all)));
+  doc::append(blocks, only_in(as_table, suite_summary_blocks(contents.suite, all)));
   return blocks;
 }
 
@@ -104,7 +107,7 @@ doc::Document own_document(const Contents& contents, const std::vector<ScenarioF
 
 }  // namespace
 
-doc::Document suite_document(const Contents& contents, const TerminalOptions& options) {
+doc::Document suite_answer(const Contents& contents, const TerminalOptions& options) {
   const std::vector<ScenarioFigures> all = worst_first(contents.suite, contents.comparison);
   doc::Document document = own_document(contents, all, options);
   if (document.title.empty()) document.title = title_of(contents.suite);
@@ -117,10 +120,20 @@ doc::Document suite_document(const Contents& contents, const TerminalOptions& op
   doc::append(blocks, only_in(doc::kTerminal, sentence_blocks(lines_of(options.remark))));
   blocks.push_back(doc::paragraph(doc::toned(doc::Tone::kDoubt, doc::prose(old_load_sentence(contents.suite)))));
   blocks.emplace_back(verdict_block(contents), doc::kTerminal);
-  // A recovery report has these notes above its decision.
-  if (!is_recovery_report(contents)) doc::append(blocks, footnote_blocks(contents.suite, all));
-  doc::append(blocks, page_sections(contents, all));
   return document;
+}
+
+doc::Document suite_document(const Contents& contents) {
+  const std::vector<ScenarioFigures> all = worst_first(contents.suite, contents.comparison);
+  doc::Document document = suite_answer(contents);
+  // A recovery report has these notes above its decision.
+  if (!is_recovery_report(contents)) doc::append(document.blocks, footnote_blocks(contents.suite, all));
+  doc::append(document.blocks, page_sections(contents, all));
+  return document;
+}
+
+doc::Document answer_of(const Contents& contents) {
+  return contents.verification != nullptr ? verification_document(contents) : suite_answer(contents);
 }
 
 }  // namespace wavetank::reports

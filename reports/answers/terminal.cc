@@ -8,7 +8,7 @@
 namespace wavetank::reports {
 
 std::string render_suite(const Contents& contents, const TerminalOptions& options) {
-  return doc::to_terminal(suite_document(contents, options).blocks, {options.color, options.verbose, options.width()});
+  return doc::to_terminal(suite_answer(contents, options).blocks, {options.color, options.verbose, options.width()});
 }
 
 std::string render_failure_line(const harness::RunResult& run, const TerminalOptions& options) {

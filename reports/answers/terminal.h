@@ -8,7 +8,7 @@
 
 namespace wavetank::reports {
 
-/// suite_document(), whose last line is the verdict.
+/// suite_answer(), whose last line is the verdict.
 std::string render_suite(const Contents& contents, const TerminalOptions& options);
 
 /// One line for a failing run, while the others go on.

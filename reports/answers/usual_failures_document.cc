@@ -7,15 +7,14 @@
 #include "base/ranges.h"
 #include "reports/answers/fleet_table.h"
 #include "reports/answers/shown_run.h"
-#include "reports/answers/summary.h"
 #include "reports/answers/usual_decision_blocks.h"
 #include "reports/answers/usual_findings.h"
 #include "reports/answers/verdict_blocks.h"
 #include "reports/figures/worst_run.h"
 #include "reports/text/caveats.h"
 #include "reports/text/drops.h"
+#include "reports/text/reservations.h"
 #include "reports/text/restart_fit_text.h"
-#include "reports/text/without_effect.h"
 #include "reports/text/words.h"
 
 namespace wavetank::reports {
@@ -153,8 +152,8 @@ doc::Blocks basis_blocks(const harness::SuiteResult& suite, const FailureTable& 
 /// What else qualifies the verdict, of all jobs.
 doc::Blocks reservation_blocks(const harness::SuiteResult& suite) {
   doc::Blocks blocks;
-  for (const std::vector<std::string>& sentences : {ignored_sentences(suite), weak_fault_sentences(suite)})
-    for (const std::string& sentence : sentences) blocks.push_back(doc::note(doc::prose(sentence), doc::kBriefAndPage));
+  for (const std::string& sentence : reservations_of(suite))
+    blocks.push_back(doc::note(doc::prose(sentence), doc::kBriefAndPage));
   if (const harness::RunResult* const dropped = most_dropped(suite))
     blocks.push_back(doc::note(doc::prose(drops_advice(suite, *dropped)), doc::kBriefAndPage));
   blocks.push_back(doc::note(doc::prose(caveat_count(suite)), doc::kBrief));

@@ -3,9 +3,11 @@
 
 #include <fmt/format.h>
 
+#include <span>
 #include <utility>
 
 #include "base/calendar.h"
+#include "base/ranges.h"
 #include "reports/answers/gate_test_section.h"
 #include "reports/answers/trend_text.h"
 #include "reports/answers/verdict_blocks.h"
@@ -15,7 +17,6 @@
 #include "reports/results/verify/text.h"
 #include "reports/results/verify/timing.h"
 #include "reports/text/words.h"
-#include "reports/verdict/verification.h"
 
 namespace wavetank::reports {
 namespace {
@@ -155,6 +156,14 @@ doc::Section verified_output_details(const VerifiedOutput& one) {
            doc::Section{"", "Ranges", {damaged_ranges_table(one.output, clock)}},
            doc::Section{"", title("Windows", "window", windows.items.size(), verify::kMostWindows), {windows}},
            doc::Section{"", title("Rows", "row", rows.rows.size(), verify::kMostRowDifferences), {rows}}}};
+}
+
+/// The run of the output at `index`; null if it has none.
+const harness::RunResult* run_of_output(const harness::SuiteResult& suite, size_t index) {
+  if (suite.scenarios[index].runs == 0) return nullptr;
+  const auto before = ranges::count_if(std::span(suite.scenarios).first(index),
+                                       [](const harness::ScenarioResult& one) { return one.runs > 0; });
+  return &suite.runs[static_cast<size_t>(before)];
 }
 
 doc::Blocks verification_provenance(const Contents& contents) {

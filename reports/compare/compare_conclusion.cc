@@ -169,6 +169,12 @@ bool is_marked(const Variant& variant, FigureGroup group) {
   return !variant.subject.guessed.empty() || (group == FigureGroup::kFailure && !variant.subject.unmeasured.empty());
 }
 
+std::vector<std::string> Opening::lines() const {
+  std::vector<std::string> all = sentences;
+  all.insert(all.end(), footnotes.begin(), footnotes.end());
+  return all;
+}
+
 Opening opening_of(const VariantTable& table) {
   harness::Subject common = table.variants.front().subject;
   const bool described = !common.system.empty();

@@ -6,12 +6,19 @@
 #include <vector>
 
 #include "reports/compare/compare.h"
-#include "reports/text/run_text.h"
 
 namespace wavetank::reports {
 
 /// "Kafka Streams", or "engine.checkpoint.interval=10s".
 std::string variant_title(const Variant& variant);
+
+/// The sentences that open the answer. Backticks enclose code. No text is escaped.
+struct Opening {
+  std::vector<std::string> sentences = {};
+  std::vector<std::string> footnotes = {};  ///< what the figures with an asterisk rest on
+
+  std::vector<std::string> lines() const;
+};
 
 /// The job and the fault, normal operation, the cost of the fault, and which variants pass.
 Opening opening_of(const VariantTable& table);

@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <string>
+#include <vector>
 
 #include "reports/document/document.h"
 
@@ -20,5 +21,12 @@ std::string to_terminal(const Blocks& blocks, const TerminalView& view = {});
 
 /// The brief view, as GitHub renders Markdown.
 std::string to_markdown(const Blocks& blocks);
+
+/// The prose of the brief view as plain text, with a string for each paragraph, finding and item. It has no verdict,
+/// note, table, command or code.
+std::vector<std::string> to_sentences(const Blocks& blocks);
+
+/// The heading of the page and the leads below it, as plain text.
+std::vector<std::string> to_summary(const Blocks& blocks);
 
 }  // namespace wavetank::reports::doc

@@ -5,7 +5,9 @@
 
 #include <array>
 
+#include "base/counted.h"
 #include "base/ranges.h"
+#include "reports/text/exploration_text.h"
 #include "reports/text/terminal_style.h"
 #include "reports/text/words.h"
 
@@ -98,6 +100,48 @@ std::vector<std::string> stalled_names(const std::vector<ScenarioFigures>& all) 
 std::string objective_sentence(const std::vector<ScenarioFigures>& all, std::string_view subject) {
   if (all.empty()) return {};
   return all.size() == 1 ? own_objective(all.front(), subject) : suite_objective(all);
+}
+
+std::string failures_sentence(const harness::SuiteResult& suite) {
+  const auto concluded = [&](ScenarioResult::Conclusion conclusion) {
+    return static_cast<uint64_t>(ranges::count(suite.scenarios, conclusion, &ScenarioResult::conclusion));
+  };
+  const uint64_t failed = concluded(ScenarioResult::Conclusion::kFailed);
+  const uint64_t open = concluded(ScenarioResult::Conclusion::kInconclusive);
+  uint64_t failing = 0;
+  for (const ScenarioResult& scenario : suite.scenarios) failing += scenario.failing;
+  std::string text;
+  if (suite.interrupted)
+    text = fmt::format("Interrupted after {} of {} runs. ", grouped(runs_done(suite)), grouped(suite.planned));
+  if (suite.stopped_at_max_fail)
+    text +=
+        fmt::format("Stopped after {} of {} runs by --max-fail. ", grouped(runs_done(suite)), grouped(suite.planned));
+  const std::string scenarios = counted(suite.scenarios.size(), "scenario");
+  if (suite.runs.empty()) return text + "Nothing was run.";
+  if (failing > 0 && runs_done(suite) == 1) return text + "The run failed.";
+  if (failing > 0 && suite.scenarios.size() == 1)
+    return text + fmt::format("{} of {} failed.", grouped(failing), counted(runs_done(suite), "run"));
+  if (failing > 0)
+    return text + fmt::format("{} of {} failed, in {} of {}.", grouped(failing), counted(runs_done(suite), "run"),
+                              grouped(failed), scenarios);
+  if (failed > 0)
+    return text +
+           fmt::format("No single run failed, but {} failed a check over all runs.", counted(failed, "scenario"));
+  if (open > 0)
+    return text + fmt::format("No run failed, but {} of {} {} inconclusive.", grouped(open), scenarios,
+                              open == 1 ? "is" : "are");
+  return text + fmt::format("{} of {} passed.", (runs_done(suite) > 1 ? "All " : "") + counted(runs_done(suite), "run"),
+                            scenarios);
+}
+
+std::string first_failure_sentence(const harness::SuiteResult& suite) {
+  const auto run = ranges::find_if(suite.runs, [&](const harness::RunResult& one) { return failing(suite, one); });
+  if (run == suite.runs.end()) return {};
+  const std::string which = suite.runs.size() > 1
+                                ? fmt::format("First failure (scenario `{}`, seed {})", run->scenario, run->seed)
+                                : "Failure";
+  const std::string what = printable(headline(*run));
+  return fmt::format("{}: {}{}", which, what, what.ends_with('.') ? "" : ".");
 }
 
 std::string stall_remark(const std::vector<ScenarioFigures>& all) {

@@ -18,4 +18,9 @@ std::string stall_remark(const std::vector<ScenarioFigures>& all);
 /// How to limit such a stall; "" if there is none.
 std::string stall_advice(const std::vector<ScenarioFigures>& all);
 
+/// The sentence that says how many runs failed.
+std::string failures_sentence(const harness::SuiteResult& suite);
+/// The sentence that says what went wrong in the first failing run; "" if none failed.
+std::string first_failure_sentence(const harness::SuiteResult& suite);
+
 }  // namespace wavetank::reports

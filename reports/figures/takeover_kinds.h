@@ -30,8 +30,4 @@ std::vector<TakeoverKind> takeover_kinds(const harness::SuiteResult& suite);
 /// "2.01 s"; "> 2.01 s" of one that never ended.
 std::string length_of(const harness::Takeover& takeover);
 
-/// One for each role, about the scenario with its longest takeover. A suite of one scenario also gets the distribution
-/// of the coordinators' elections.
-std::vector<std::string> takeover_sentences(const harness::SuiteResult& suite);
-
 }  // namespace wavetank::reports

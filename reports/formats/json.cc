@@ -9,8 +9,8 @@
 #include "base/escape.h"
 #include "base/ranges.h"
 #include "harness/remedies.h"
-#include "reports/answers/opening.h"
-#include "reports/answers/summary.h"
+#include "reports/answers/suite_document.h"
+#include "reports/document/render.h"
 #include "reports/figures/key_figures.h"
 #include "reports/figures/usual_failures.h"
 #include "reports/json/described_json.h"
@@ -73,6 +73,7 @@ JsonValue results_document(const Contents& contents) {
     for (harness::RunResult& run : scenario.phase_runs) harness::list_remedy_keys(run);
   for (harness::RunResult& run : suite.runs) harness::list_remedy_keys(run);
   const SuiteVerdict verdict = verdict_of(contents);
+  const doc::Blocks answer = answer_of(contents).blocks;
   JsonValue document = as_json(suite);
   auto& members = std::get<JsonValue::Object>(document.value);
   for (JsonMember& member : members) {
@@ -83,8 +84,8 @@ JsonValue results_document(const Contents& contents) {
   members.insert(members.begin(), {{"schema", {kResultsSchema.name()}},
                                    {"exit_code", as_json(verdict.exit_code)},
                                    {"verdict", {in_small_letters(verdict.word)}},
-                                   {"answer", as_json(opening_of(suite).lines())},
-                                   {"summary", as_json(summary_of(contents))}});
+                                   {"answer", as_json(doc::to_sentences(answer))},
+                                   {"summary", as_json(doc::to_summary(answer))}});
   if (const std::vector<FailureTable> tables = failure_tables(suite); !tables.empty())
     members.push_back({"usual_failures", as_json(tables)});
   if (contents.verification)

@@ -11,11 +11,12 @@
 #include "base/escape.h"
 #include "reports/answers/gate_test_section.h"
 #include "reports/answers/run_blocks.h"
-#include "reports/answers/summary.h"
+#include "reports/answers/suite_document.h"
 #include "reports/document/render.h"
 #include "reports/text/consumer_text.h"
 #include "reports/text/drops.h"
 #include "reports/text/format_remarks.h"
+#include "reports/text/reservations.h"
 #include "reports/text/search_text.h"
 #include "reports/text/words.h"
 #include "reports/verdict/verdict.h"
@@ -215,7 +216,7 @@ Tally add_single_case(pugi::xml_node root, const std::string& suite, std::string
 Tally add_whole(pugi::xml_node root, const Contents& contents, const SuiteVerdict& verdict) {
   return add_single_case(root, "wavetank", "verdict", [&](pugi::xml_node test) {
     const std::string word = in_small_letters(verdict.word);
-    add_problem(test, "error", word, word, summary_of(contents).front());
+    add_problem(test, "error", word, word, joined(doc::to_summary(answer_of(contents).blocks), " "));
     return Tally{.errors = 1};
   });
 }

@@ -4,9 +4,6 @@
 #include "base/escape.h"
 #include "reports/answers/gate_test_section.h"
 #include "reports/answers/suite_document.h"
-#include "reports/answers/summary.h"
-#include "reports/answers/verdict_blocks.h"
-#include "reports/answers/verification_answer.h"
 #include "reports/document/render.h"
 #include "reports/formats/github.h"
 #include "reports/text/format_remarks.h"
@@ -27,18 +24,11 @@ doc::Section waivers_and_caveats(const harness::SuiteResult& suite) {
 }
 
 doc::Blocks step_summary_blocks(const Contents& contents) {
-  const doc::Document answer =
-      contents.verification != nullptr ? verification_document(contents) : suite_document(contents);
-  doc::Blocks blocks = doc::in_view(answer.blocks, doc::kBrief);
+  doc::Blocks blocks = doc::in_view(answer_of(contents).blocks, doc::kBrief);
   // The heading has the verdict with which a terminal ends.
   if (!blocks.empty() && std::holds_alternative<doc::Verdict>(blocks.back().content)) blocks.pop_back();
   if (contents.comparison != nullptr) blocks.emplace_back(gate_test_section(contents.suite, *contents.comparison));
-  if (contents.verification != nullptr) return blocks;
-  blocks.emplace_back(doc::Section{.id = "summary",
-                                   .title = "Summary of the runs",
-                                   .blocks = sentence_blocks(summary_of({contents.suite})),
-                                   .closed = true});
-  blocks.emplace_back(waivers_and_caveats(contents.suite));
+  if (contents.verification == nullptr) blocks.emplace_back(waivers_and_caveats(contents.suite));
   return blocks;
 }
 

@@ -8,10 +8,9 @@
 #include "base/check.h"
 #include "base/ranges.h"
 #include "reports/answers/cause_blocks.h"
-#include "reports/answers/opening.h"
-#include "reports/answers/summary.h"
+#include "reports/answers/suite_document.h"
 #include "reports/answers/verdict_blocks.h"
-#include "reports/figures/over_limit.h"
+#include "reports/document/render.h"
 #include "reports/figures/worst_run.h"
 #include "reports/page/run_view.h"
 #include "reports/page/scenario_rows.h"
@@ -84,12 +83,8 @@ void draw_depth(Html& html, const Contents& page) {
 }
 
 void draw_summary_to_copy(Html& html, const Contents& page) {
-  std::vector<std::string> sentences = opening_of(page.suite).lines();
   // The comparison's sentences quote medians, which would give a figure a second value.
-  const Contents without_baseline{page.suite, nullptr, page.trends};
-  for (std::string& sentence : summary_of(without_baseline)) sentences.push_back(std::move(sentence));
-  if (!recovering_year(page.suite).stated)
-    for (const std::string& sentence : year_sentences(without_baseline)) std::erase(sentences, sentence);
+  const std::vector<std::string> sentences = doc::to_sentences(suite_answer({page.suite, nullptr, page.trends}).blocks);
   const std::string sent =
       fmt::format("{}: {}.\n{}", title_of(page.suite), verdict_of(page).in_a_sentence(), fmt::join(sentences, "\n"));
   const Element details(html, "details", {{"class", "alternative in-short"}});

@@ -6,7 +6,9 @@
 #include <algorithm>
 #include <set>
 
+#include "base/counted.h"
 #include "base/ranges.h"
+#include "reports/text/exploration_text.h"
 #include "reports/text/terminal_style.h"
 #include "reports/text/words.h"
 
@@ -37,6 +39,25 @@ bool is_a_reason(const harness::ReachedDifference& difference, const harness::Sc
 
 std::string difference_text(const harness::ReachedDifference& difference) {
   return fmt::format("{}{}: {}", difference.name, difference.accepted ? " (accepted)" : "", difference.text);
+}
+
+std::vector<std::string> listed_caveats(const harness::SuiteResult& suite) {
+  constexpr size_t kMostNotes = 3;
+  std::vector<std::string> sentences;
+  if (runs_done(suite) > suite.runs.size())
+    sentences.push_back(
+        fmt::format("The figures describe {} of the {}; `wavetank report` on the JSON results covers all.",
+                    grouped(suite.runs.size()), counted(runs_done(suite), "run")));
+  std::set<std::pair<std::string, bool>> seen;
+  for (const harness::ScenarioResult& scenario : suite.scenarios)
+    for (const harness::ReachedDifference& difference : scenario.differences)
+      if (!is_a_reason(difference, scenario) && seen.emplace(difference.name, difference.accepted).second)
+        sentences.push_back("Caveat " + difference_text(difference));
+  const std::vector<std::string> notes = notes_of(suite);
+  for (size_t i = 0; i < std::min(notes.size(), kMostNotes); ++i) sentences.push_back("Caveat: " + notes[i]);
+  if (notes.size() > kMostNotes)
+    sentences.push_back(fmt::format("`--verbose` lists {}.", counted(notes.size() - kMostNotes, "more caveat")));
+  return sentences;
 }
 
 std::string caveat_count(const harness::SuiteResult& suite) {

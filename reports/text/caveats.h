@@ -19,6 +19,9 @@ bool is_a_reason(const harness::ReachedDifference& difference, const harness::Sc
 /// "classic-queue-sync (accepted): The classic queue …".
 std::string difference_text(const harness::ReachedDifference& difference);
 
+/// The differences that are no reason, each once, and the first few notes.
+std::vector<std::string> listed_caveats(const harness::SuiteResult& suite);
+
 /// "3 caveats and 22 guessed values (--verbose)", and the names of those that could change a verdict; "" if there are
 /// none.
 std::string caveat_count(const harness::SuiteResult& suite);

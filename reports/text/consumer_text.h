@@ -2,7 +2,6 @@
 #pragma once
 
 #include <string>
-#include <vector>
 
 #include "harness/result.h"
 
@@ -17,8 +16,5 @@ std::string gap_text(const harness::OutputGap& gap);
 std::string latency_p99(const harness::OutputLatency& latency);
 /// "p50 620 ms, p99 1.10 s, max 1.12 s".
 std::string latency_text(const harness::OutputLatency& latency);
-
-/// The longest gap and the worst latency of a suite, each with its scenario; none if nothing was measured.
-std::vector<std::string> consumer_sentences(const harness::SuiteResult& suite);
 
 }  // namespace wavetank::reports

@@ -24,21 +24,12 @@ bool has_verdict(const RunResult& run, std::string_view invariant, Verdict verdi
 
 }  // namespace
 
-std::vector<std::string> Opening::lines() const {
-  std::vector<std::string> all = sentences;
-  all.insert(all.end(), footnotes.begin(), footnotes.end());
-  return all;
-}
-
-std::string with_faults(const harness::Subject& subject) {
-  return subject.faults.empty() ? "without faults" : "with " + in_prose(subject.faults, 3);
-}
-
 std::string setting_sentence(const std::string& name, const harness::Subject& subject, bool real) {
   std::vector<std::string> facts{subject.system, subject.load};
   std::erase(facts, "");
+  const std::string faults = subject.faults.empty() ? "without faults" : "with " + in_prose(subject.faults, 3);
   return fmt::format("This is a {} of `{}`{} {}.", real ? "real run" : "simulation", name,
-                     facts.empty() ? "" : fmt::format(" ({})", fmt::join(facts, ", ")), with_faults(subject));
+                     facts.empty() ? "" : fmt::format(" ({})", fmt::join(facts, ", ")), faults);
 }
 
 std::string basis_note(const harness::Subject& subject) {

@@ -8,17 +8,6 @@
 
 namespace wavetank::reports {
 
-/// The sentences that open an answer. Backticks enclose code. No text is escaped.
-struct Opening {
-  std::vector<std::string> sentences = {};
-  std::vector<std::string> footnotes = {};  ///< what the figures with an asterisk rest on
-
-  std::vector<std::string> lines() const;
-};
-
-/// "with a crash of worker-1", or "without faults".
-std::string with_faults(const harness::Subject& subject);
-
 /// "This is a simulation of `orders` (Flink, 500 records/s on 2 workers) with a crash of worker-1."
 std::string setting_sentence(const std::string& name, const harness::Subject& subject, bool real = false);
 inline std::string setting_sentence(const harness::ScenarioResult& scenario) {

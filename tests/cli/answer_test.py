@@ -67,12 +67,12 @@ class Answers(unittest.TestCase):
 
     def test_run_and_report_open_with_the_job_the_fault_and_the_cost(self):
         self.simulate(FLINK, seeds="2")
-        for part in ("simulation of `job` (Flink, 10 records/s on 1 worker, with `assume: idle`)",
-                     "a crash of", "the recovery took"):
+        for part in ("A simulation of Flink, 10 records/s on 1 worker, with `assume: idle`", "✓ exactly-once", "Why: "):
             self.assertIn(part, self.answer)
-        self.assertNotIn("*", self.answer)
-        self.assertTrue(self.printed.startswith("seeds 1..2 " + self.answer), self.printed)
-        self.assertTrue(self.wavetank("report", "r.json", "--verbose", "--html", "r.html").startswith(self.answer))
+        brief = self.wavetank("report", "r.json", "--html", "r.html")
+        for sentence in self.results["answer"]:
+            self.assertIn(" ".join(sentence.split()), brief)
+        self.assertRegex(self.results["summary"][0], "^Passed")
         self.assertIn("This is a simulation of <code>job</code>", (self.folder / "r.html").read_text())
 
     def test_without_faults_the_worst_run_is_that_with_the_highest_latency(self):
@@ -82,17 +82,17 @@ class Answers(unittest.TestCase):
             run["consumer"]["longest_gap"]["length_ns"] = gap * 10**9
         (self.folder / "r.json").write_text(json.dumps(self.results))
         printed = self.wavetank("report", "r.json", "--verbose")
-        self.assertIn("In the worst of 2 runs, the p99 latency was 5.00 s", printed)
+        self.assertRegex(printed, r"✓ job 2 0 – seed 2 ")
 
     def test_guesses_and_unmeasured_faults_are_marked(self):
         silent = FLINK.replace("kill: owner-of(sums/1)", "power_off: coordinator-1")
         self.simulate(silent + "guessed: [workload.rate]\n")
-        self.assertTrue(self.results["answer"][1].endswith("*"))
-        self.assertRegex(self.answer, r"guessed values \(workload.rate\).*not measured.*silent JobManager failures")
+        self.assertIn("1 guessed value (--verbose)", self.answer)
+        self.assertRegex(self.printed, r"guessed values \(workload.rate\).*not measured.*silent JobManager failures")
 
     def test_a_job_that_never_recovers_is_not_said_to_lose_nothing(self):
         self.simulate(FLINK, "engine.restart.strategy=none")
-        self.assertIn("fails the check", self.answer)
+        self.assertIn("✗ convergence fails", self.answer)
         self.assertNotIn("no record was lost", self.answer)
 
     def test_a_spare_has_a_key_only_where_flink_starts_task_managers(self):

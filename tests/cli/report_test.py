@@ -496,20 +496,14 @@ expect: {{recovery_time: {{max: 1s}}}}
         return {name: [float(figure[name]) for figure in figures] for name in figures[0]}
 
     def test_every_summary_says_the_same(self):
-        sentences = self.results["summary"]
-        self.assertRegex(" ".join(sentences), r"about [\d.]+ \w+ a year")
-        self.assertIn("The worst recovery (scenario `restarts`)", " ".join(sentences))
+        verdict, lead = self.results["summary"]
+        self.assertEqual(verdict, "Failed.")
+        self.assertRegex(lead, r"^(All|Of) \d+ scenarios")
+        self.assertEqual(self.results["answer"][0], lead)
         self.assertTrue(self.terminal.count("\nFAILED\n") == 1 and self.results["verdict"] == "failed", self.terminal)
-        with tempfile.NamedTemporaryFile("w", suffix=".json") as stored:
-            json.dump(self.results, stored)
-            stored.flush()
-            verbose = self.run_wavetank("report", stored.name, "--verbose").stdout
-        for name, text in (("html", self.read("html")), ("step.md", self.read("step.md")), ("terminal", verbose)):
-            text = " ".join(text.split())
-            # The terminal has the first one and the key figures in a table.
-            tabled = (sentences[0], "The worst recovery", "The longest output gap", "The worst end-to-end latency")
-            for sentence in (one for one in sentences if name != "terminal" or not one.startswith(tabled)):
-                plain = re.sub(r"\\(\W|_)", r"\1", html.unescape(re.sub("</?code>", "`", text)))
+        for name, text in (("html", self.read("html")), ("step.md", self.read("step.md")), ("terminal", self.terminal)):
+            plain = re.sub(r"\\(\W|_)", r"\1", html.unescape(re.sub("</?code>", "`", " ".join(text.split()))))
+            for sentence in self.results["answer"]:
                 self.assertIn(sentence, plain, name)
 
     def test_a_quantile_of_too_few_recoveries_is_not_shown(self):

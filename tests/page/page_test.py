@@ -89,7 +89,8 @@ class Page(Pages):
         tab = self.tab(self.stalled[0])
         self.assertEqual(tab.evaluate('document.querySelector("h1").className'), "doubt")
         self.assertIn("no time limit", tab.evaluate('document.querySelector("h1").innerText'))
-        self.assertIn(tab.evaluate(TILES)["Recovery time"], " ".join(self.stalled[1]["answer"]))
+        recovery = self.stalled[1]["key_figures"][0]["figures"][0]
+        self.assertEqual(tab.evaluate(TILES)["Recovery time"], recovery["text"])
 
     def test_the_first_screen_fits_a_phone(self):
         for page, _ in (self.many, self.stalled):
@@ -178,11 +179,7 @@ class Page(Pages):
         tab = self.tab(self.many[0])
         tab.evaluate("navigator.clipboard.writeText = async text => { window.copied = text; }")
         tab.evaluate('document.querySelector(".in-short button.copy").click()')
-        copied = ["8 scenarios: failed.", *self.many[1]["answer"], *self.many[1]["summary"]]
-        # No scenario states a failure rate, so the page leaves out the sentences on a year.
-        copied = copied[:next(i for i, line in enumerate(copied) if "a year" in line)]
-        self.assertEqual(tab.evaluate("window.copied").split("\n")[:len(copied)], copied)
-        self.assertNotIn("a year", tab.evaluate("window.copied"))
+        self.assertEqual(tab.evaluate("window.copied").split("\n"), ["8 scenarios: failed.", *self.many[1]["answer"]])
 
     def test_no_table_is_cut_off(self):
         for page, width in itertools.product((self.one[0], self.many[0], self.tuned[0]), WIDTHS):

@@ -1,7 +1,7 @@
 // Runs that had nothing to recover from, because their fault met a worker without a task, are told of in the summary.
 #include <gtest/gtest.h>
 
-#include "reports/answers/summary.h"
+#include "reports/text/reservations.h"
 
 namespace wavetank::reports {
 namespace {
@@ -19,11 +19,11 @@ TEST(Summary, counts_runs_whose_fault_met_a_worker_without_a_task) {
   harness::SuiteResult suite;
   suite.scenarios.emplace_back().name = "worker-dies";
   suite.runs = {struck(1, false, true), struck(2, true, false), struck(3, false, false), struck(4, true, true)};
-  EXPECT_EQ(summary_of({suite}).back(),
+  EXPECT_EQ(weak_fault_sentences(suite).at(0),
             "In 1 of 4 runs, the faults hit only workers without a task (for example fault `crash` in `worker-dies`, "
             "seed 2).");
   suite.runs = {struck(1, false, true), struck(3, false, false)};
-  for (const std::string& sentence : summary_of({suite})) EXPECT_EQ(sentence.find("without a task"), sentence.npos);
+  EXPECT_TRUE(weak_fault_sentences(suite).empty());
 }
 
 }  // namespace

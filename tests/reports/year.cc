@@ -3,7 +3,8 @@
 
 #include <algorithm>
 
-#include "reports/answers/summary.h"
+#include "reports/answers/suite_document.h"
+#include "reports/document/render.h"
 #include "reports/figures/over_limit.h"
 #include "reports/gate/changes.h"
 #include "reports/page/page.h"
@@ -70,31 +71,8 @@ TEST(Year, failures_that_left_nothing_to_recover_from_count_in_the_mean) {
 
 TEST(Year, without_a_stated_rate_the_page_has_no_figure_for_a_year) {
   const SuiteResult suite = three_recoveries();
-  const std::string page = html_page({suite});
   EXPECT_EQ(year_of(suite), "");
-  EXPECT_EQ(page.find("a year recovering"), std::string::npos);
-  EXPECT_NE(year_sentences({suite}).at(0).find("a year recovering"), std::string::npos) << "the JSON keeps it";
-}
-
-TEST(Year, all_scenarios_together_are_a_sentence_with_their_main_cause) {
-  SuiteResult suite = three_recoveries();
-  suite.scenarios.front().recovery.max = 7100_ms;
-  suite.scenarios.front().stated_failures =
-      StatedFailures{Duration{14 * 86400 * int64_t{1'000'000'000}}, "one failure every 14d"};
-  suite.scenarios.push_back(suite.scenarios.front());
-  suite.scenarios.back().name = "calm";
-  suite.runs.push_back(suite.runs.front());
-  suite.runs.back().scenario = "calm";
-  EXPECT_EQ(summary_of({suite}),
-            (std::vector<std::string>{
-                "All 4 runs of 2 scenarios passed.",
-                "The worst recovery (scenario `worker-dies`) took 7.10 s and exceeded its limit of 4.10 s by 3.00 s.",
-                "If each scenario's failure occurs every 14d, the job spends about 4 minutes a year recovering. "
-                "Recoveries exceed their limits by about 26 seconds a year.",
-                "Of that excess over the limits, 100 % comes from scenario `worker-dies`."}));
-  suite.scenarios.back().stated_failures->every = 60_min;
-  EXPECT_EQ(summary_of({suite}).at(3), "The main cause is scenario `calm`, with 100 % of the recovery time.")
-      << "not the scenario that is over its limit";
+  EXPECT_EQ(html_page({suite}).find("a year at the"), std::string::npos);
 }
 
 TEST(Year, a_failure_that_needs_no_recovery_has_a_row) {
@@ -108,20 +86,18 @@ TEST(Year, a_failure_that_needs_no_recovery_has_a_row) {
 TEST(Year, kept_failures_that_were_run_again_are_counted_apart) {
   SuiteResult suite = three_recoveries();
   suite.scenarios.front().stated_failures = StatedFailures{360_min, "one failure every 6h"};
-  const std::vector<std::string> own = summary_of({suite});
+  const double own = recovering_year(suite).recovering;
   suite.scenarios.push_back(suite.scenarios.front());
   suite.scenarios.back().name = "once";
   suite.scenarios.back().standing = "held: with 5 seeds, each fault at its anchor";
   suite.runs.push_back(suite.runs.back());
   suite.runs.back().scenario = "once";
-  std::vector<std::string> both = summary_of({suite});
-  ASSERT_EQ(both.size(), own.size());
-  EXPECT_EQ(std::vector(both.begin() + 2, both.end()), std::vector(own.begin() + 2, own.end()));
+  EXPECT_EQ(recovering_year(suite).recovering, own);
   const std::string year = year_of(suite);
   EXPECT_NE(year.find("Excluded: 1 reproducer"), std::string::npos) << year;
   EXPECT_EQ(year.find("once4.10 s"), std::string::npos) << year;
   suite.scenarios.erase(suite.scenarios.begin());
-  for (const std::string& sentence : summary_of({suite})) EXPECT_EQ(sentence.find("a year"), std::string::npos);
+  EXPECT_EQ(year_of(suite), "");
 }
 
 TEST(Summary, the_newest_change_over_builds_is_told_what_became_worse_first) {
@@ -141,7 +117,8 @@ TEST(Summary, the_newest_change_over_builds_is_told_what_became_worse_first) {
   trends.push_back({"slower", {point("a", TrendChange::kNone), point("b", TrendChange::kWorse)}});
   EXPECT_EQ(changes_of({suite, nullptr, &trends}).back(),
             "History of 2 builds: slower recovery in slow and slower since build b.");
-  EXPECT_EQ(summary_of({suite, nullptr, &trends})[1], changes_of({suite, nullptr, &trends}).back());
+  EXPECT_EQ(doc::to_sentences(suite_answer({suite, nullptr, &trends}).blocks).back(),
+            changes_of({suite, nullptr, &trends}).back());
 }
 
 TEST(Year, a_time_in_words_keeps_two_digits) {
@@ -153,7 +130,7 @@ TEST(Year, a_time_in_words_keeps_two_digits) {
   EXPECT_EQ(about(200 * 86400.0), "about 200 days");
 }
 
-TEST(Year, the_table_stands_also_where_nothing_is_over_and_sums_up_as_the_summary_does) {
+TEST(Year, the_table_stands_also_where_nothing_is_over_and_sums_up) {
   SuiteResult suite = three_recoveries();
   suite.scenarios.front().recovery_limit = 10_s;
   const auto monthly = [](SuiteResult copy) {
@@ -167,16 +144,6 @@ TEST(Year, the_table_stands_also_where_nothing_is_over_and_sums_up_as_the_summar
   two.scenarios.back().name = "again";
   for (const RunResult& run : suite.runs) two.runs.emplace_back(run).scenario = "again";
   EXPECT_NE(year_of(monthly(two)).find("All||24|2.04|none|"), std::string::npos) << year_of(monthly(two));
-  EXPECT_EQ(
-      summary_of({two}).back().find("If each scenario's failure occurs once a month, the job spends about 2 minutes"),
-      0u)
-      << summary_of({two}).back();
-  suite.scenarios.front().recovery.max = 7100_ms;
-  EXPECT_EQ(
-      summary_of({suite}),
-      (std::vector<std::string>{
-          "All 3 runs of 1 scenario passed.", "No recovery exceeded its limit; the closest took 7.10 s of 10.0 s.",
-          "If this failure occurs once a month, the job spends about 1 minute a year recovering."}));
   suite.scenarios.front().recovery_limit.reset();
   EXPECT_EQ(year_of(monthly(suite)), "");
 }

@@ -11,7 +11,7 @@ string(JOIN "|" wavetank_after_demo
 function(wavetank_add_demo)
   # Compiling these few sources again is quicker than building the units that they belong to.
   set(sources cli/program/demo.cc cli/common/date.cc cli/common/output.cc cli/common/run_one.cc base/io/config/units.cc
-              reports/verdict/verification_summary.cc engine/registry/built_in.cc engine/registry/fidelity.cc engine/registry/key_tables.cc)
+              engine/registry/built_in.cc engine/registry/fidelity.cc engine/registry/key_tables.cc)
   foreach(name course_reductions draws fault_pairs smaller)
     list(APPEND sources harness/search/${name}.cc)
   endforeach()
