@@ -271,7 +271,7 @@ class ApplicationExperiment final : public Experiment {
 
   Result<OutputJudgement> judge_output(const Record& record, bool caught_up, harness::RunResult& run) const override {
     const Activity activity = Activity::replay(record);
-    report_changed_clients(client_facts(record, activity), run);
+    report_changed_clients(record, run);
     if (ranges::any_of(record.streams, [](const Stream& stream) { return stream.reference != 0; }))
       return judge_by_reference(spec_, record, caught_up, run, LossWording::kAsProven);
     for (const Stream& stream : record.streams)
@@ -356,8 +356,8 @@ class ApplicationExperiment final : public Experiment {
     for (RoleSetup& role : setup.roles) role.command.inherited = (role.is_service() ? newest : spec_).inherit_env;
   }
 
-  void report_changed_clients(const std::vector<harness::ClientFact>& facts, harness::RunResult& run) const {
-    for (const harness::ClientFact& fact : lasting_facts(facts))
+  void report_changed_clients(const Record& record, harness::RunResult& run) const {
+    for (const harness::ClientFact& fact : lasting_facts(record))
       for (const std::string& known : spec_.clients)
         if (fact.value != "none" && known.starts_with(fact.name + "=") &&
             known.substr(fact.name.size() + 1) != fact.value)

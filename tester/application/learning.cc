@@ -70,6 +70,7 @@ Learning learn_application(const harness::Scenario& scenario, FaultFreeRecords r
     return judge(*experiment, record);
   };
   for (Record& record : records.steady) learning.results.push_back(judge_by_references(record));
+  learning.clients = lasting_facts(records.steady.front());
   learning.outputs = learnt_outputs(spec, experiment->redacted(records.steady.front()));
   run.origins = reference_origins(spec, records.steady.front()).value_or(ReferenceOrigins());
   if (records.burst) {
@@ -128,8 +129,7 @@ harness::Scenario with_learning(harness::Scenario scenario, const Learning& lear
     const auto known = ranges::find(application_spec.outputs, output.spec.name, &OutputSpec::name);
     (known == application_spec.outputs.end() ? application_spec.outputs.emplace_back() : *known) = output.spec;
   }
-  for (const harness::ClientFact& fact :
-       lasting_facts(learning.results.at(0).real.value_or(harness::RealRun()).clients))
+  for (const harness::ClientFact& fact : learning.clients)
     application_spec.clients.push_back(fact.name + "=" + fact.value);
   return scenario;
 }

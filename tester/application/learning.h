@@ -24,7 +24,8 @@ struct Learning {
   // A job has a reference evaluator in place of these.
   ApplicationRun run = {};
   std::vector<LearntOutput> outputs = {};
-  std::vector<harness::RunResult> results = {};  ///< of the steady runs, judged by both references
+  std::vector<harness::RunResult> results = {};   ///< of the steady runs, judged by both references
+  std::vector<harness::ClientFact> clients = {};  ///< the lasting facts of the first steady run
 };
 
 /// The strict checks that every one of the runs has met.

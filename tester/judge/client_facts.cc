@@ -9,9 +9,9 @@ std::vector<harness::ClientFact> client_facts(const Record& record, const Activi
   return review_of(record).client_facts(record, activity);
 }
 
-std::vector<harness::ClientFact> lasting_facts(std::vector<harness::ClientFact> facts) {
-  std::erase_if(facts, [](const harness::ClientFact& fact) { return fact.name == kCommitIntervalFact; });
-  return facts;
+std::vector<harness::ClientFact> lasting_facts(const Record& record) {
+  // An activity that has seen no request has no times.
+  return client_facts(record, Activity(record.header));
 }
 
 }  // namespace wavetank::tester

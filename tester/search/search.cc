@@ -114,10 +114,12 @@ Result<std::vector<harness::SearchedFault>> search_in_virtual_time(SearchContext
 
 /// The long outages have their own budget, so they are one cell beside the standard set.
 void add_outage_cell(const SearchSubject& subject, const SearchSettings& settings, harness::RealSearch& summary) {
-  std::erase_if(summary.cells, [](const harness::CoverageCell& cell) { return cell.target == kOutageRow; });
-  harness::CoverageCell& cell = summary.cells.emplace_back(
-      harness::CoverageCell{harness::CoverageCell::Section::kEngine, kOutageRow, kOutageColumn});
-  if (ranges::count(summary.faults, kOutageRow, &harness::SearchedFault::target) != 0) return;
+  const harness::CoverageCell empty{harness::CoverageCell::Section::kEngine, kOutageRow, kOutageColumn};
+  // An adapter may have put one outage into the standard set, and thus this cell into the table.
+  std::erase_if(summary.cells,
+                [&](const harness::CoverageCell& each) { return CellName::of(each) == CellName::of(empty); });
+  harness::CoverageCell& cell = summary.cells.emplace_back(empty);
+  if (harness::state_of_cell(summary, cell)) return;
   if (settings.longest_outage == 0_s) {
     harness::omit_cell(cell, Omission::kImpossible, "--longest-outage is 0s");
   } else if (outage_trials(subject, settings.longest_outage).empty()) {

@@ -205,14 +205,9 @@ constexpr std::string_view kParsers[] = {
     "base/program_name.cc", "cli/common/help_format.cc", "cli/common/user_help.cc", "cli/tester/test_command.cc",
     "tester/application/terms.cc"};
 
-/// Files that recognise a ClientFact, or a row of a search's table, by a constant that is also its label.
-constexpr std::string_view kReadersOfLabels[] = {"tester/judge/client_facts.cc", "tester/kafka/trials/timeouts.cc",
-                                                 "tester/search/search.cc"};
-
 /// Migrations read the sentences that earlier releases stored.
 bool may_read_sentences(const SourceFile& file) {
-  return file.has_ending("migrations.cc") || ranges::count(kParsers, file.path) != 0 ||
-         ranges::count(kReadersOfLabels, file.path) != 0;
+  return file.has_ending("migrations.cc") || ranges::count(kParsers, file.path) != 0;
 }
 
 TEST(Names, no_decision_reads_the_words_of_a_message) {

@@ -11,6 +11,7 @@
 #include "base/ranges.h"
 #include "base/text.h"
 #include "tester/judge/client_facts.h"
+#include "tester/kafka/client_settings.h"
 #include "tester/measurement.h"
 #include "tester/record/flow.h"
 #include "wavetank/option.h"
@@ -63,14 +64,10 @@ std::vector<std::pair<std::string, std::string>> configuration_texts(const Recor
 }
 
 std::vector<ClientTimeout> delivery_timeouts(const Record& record, const RoleSetup& role,
-                                             const std::vector<harness::ClientFact>& facts) {
+                                             const SettingValues& settings) {
   constexpr ClientTimeout::Kind kKind = ClientTimeout::Kind::kDelivery;
-  const auto has = [&](std::string_view name, std::string_view part) {
-    const auto fact = ranges::find(facts, name, &harness::ClientFact::name);
-    return fact != facts.end() && fact->value.find(part) != std::string::npos;
-  };
   std::vector<ClientTimeout> found;
-  if (!has("acks", "")) return found;
+  if (!settings.contains(ClientSetting::kAcks)) return found;
   for (const auto& [source, text] : configuration_texts(record, role)) {
     for (const char* setting : {"delivery.timeout.ms", "message.timeout.ms"})
       for (const Duration value : configured_values(text, setting))
@@ -78,9 +75,11 @@ std::vector<ClientTimeout> delivery_timeouts(const Record& record, const RoleSet
     if (!found.empty()) return found;
   }
   // With transactions, librdkafka takes their timeout.
-  if (uses_librdkafka(facts) && !has("transaction.timeout.ms", ""))
+  if (uses_librdkafka(lasting_facts(record)) && !settings.contains(ClientSetting::kTransactionTimeout))
     found.push_back({kKind, role.role, "message.timeout.ms", 300_s, "the client's default"});
-  if (has("library", "apache-kafka-java"))
+  const auto libraries = settings.find(ClientSetting::kLibrary);
+  const auto is_java = [](const std::string& library) { return library.contains("apache-kafka-java"); };
+  if (libraries != settings.end() && ranges::any_of(libraries->second, is_java))
     found.push_back({kKind, role.role, "delivery.timeout.ms", 120_s, "the client's default"});
   return found;
 }
@@ -103,16 +102,16 @@ std::vector<ClientTimeout> client_timeouts(const Record& fault_free, const std::
   for (const RoleSetup& role : roles) {
     if (!role.is_program()) continue;
     const Record role_record = narrowed_to(fault_free, {role.role});
-    const std::vector<harness::ClientFact> facts = client_facts(role_record, Activity(role_record.header));
-    for (const harness::ClientFact& fact : facts) {
-      const bool transaction = fact.name == "transaction.timeout.ms";
-      const bool rebalance = fact.name == kRebalanceTimeoutFact;
-      if (!transaction && !rebalance && fact.name != "max.poll.interval.ms") continue;
-      for (const std::string& value : words_of(fact.value))
-        add({transaction ? kTransaction : kPollInterval, role.role, rebalance ? "the rebalance timeout" : fact.name,
-             timeout_in(value), "from the requests"});
+    const SettingValues settings = client_settings(role_record);
+    for (const auto& [setting, values] : settings) {
+      const bool transaction = setting == ClientSetting::kTransactionTimeout;
+      const bool rebalance = setting == ClientSetting::kRebalanceTimeout;
+      if (!transaction && !rebalance && setting != ClientSetting::kPollInterval) continue;
+      for (const std::string& value : values)
+        add({transaction ? kTransaction : kPollInterval, role.role,
+             rebalance ? "the rebalance timeout" : setting_name(setting), timeout_in(value), "from the requests"});
     }
-    for (const ClientTimeout& each : delivery_timeouts(role_record, role, facts)) add(each);
+    for (const ClientTimeout& each : delivery_timeouts(role_record, role, settings)) add(each);
   }
   ranges::stable_sort(all, {}, &ClientTimeout::value);
   return all;
