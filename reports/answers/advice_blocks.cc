@@ -11,6 +11,7 @@
 #include "harness/time_limits.h"
 #include "reports/answers/run_blocks.h"
 #include "reports/answers/verdict_blocks.h"
+#include "reports/figures/fault_table.h"
 #include "reports/figures/recovery_parts.h"
 #include "reports/figures/worst_run.h"
 #include "reports/text/remedy_text.h"
@@ -24,9 +25,10 @@ namespace {
 class RunAdvice {
  public:
   RunAdvice(const harness::SuiteResult& suite, const ScenarioFigures& one, const harness::RunResult& run,
-            const TerminalOptions& options)
+            const TerminalOptions& options, Brevity brevity)
       : suite_(suite),
         options_(options),
+        brevity_(brevity),
         one_(one),
         scenario_(*one.scenario),
         run_(run),
@@ -55,6 +57,17 @@ class RunAdvice {
     return nullptr;
   }
 
+  /// As the table of faults calls them.
+  std::vector<std::string> fault_names(const faults::Recovery& episode) const {
+    std::vector<std::string> names = episode.faults;
+    const FaultTable table = fault_table(one_);
+    if (brevity_ == Brevity::kNone || table.needs_ids) return names;
+    for (std::string& name : names)
+      if (const auto row = ranges::find(table.rows, written_fault_id(name), &FaultRow::id); row != table.rows.end())
+        name = row->description;
+    return names;
+  }
+
   /// The cause of the figure that is over its limit, or else the longest phases of the longest recovery.
   std::string time_explanation() const {
     const std::vector<std::string> violated = harness::violated_by(run_, scenario_.expected_violations);
@@ -72,11 +85,13 @@ class RunAdvice {
         return fmt::format("while the slowest result waited, {}.", run_.consumer->latency.cause);
     }
     if (episode != nullptr && episode->slowdown) return slowdown_explanation(*episode);
-    const std::string phases = time_spent_clause(run_);
+    const bool passed = scenario_.conclusion == harness::ScenarioResult::Conclusion::kPassed;
+    const std::string phases =
+        time_spent_clause(run_, brevity_ < (passed ? Brevity::kPlainPass : Brevity::kPlainFailure));
     if (phases.empty() || episode == nullptr) return {};
     const bool ambiguous = scenario_.faults.size() > 1 && !episode->faults.empty();
     return fmt::format("{}the recovery {}spent {}.", trigger_clause(run_),
-                       ambiguous ? "from " + in_prose(episode->faults, 3) + " " : "", phases);
+                       ambiguous ? "from " + in_prose(fault_names(*episode), 3) + " " : "", phases);
   }
 
   doc::Blocks why() const {
@@ -84,7 +99,8 @@ class RunAdvice {
     std::string text = time_explanation();
     if (finding != nullptr) text = finding->witnesses.empty() ? "" : "for example, " + finding->witnesses.front() + ".";
     const bool explained = finding == nullptr && !text.empty();
-    if (!text.empty() && one_.all_runs().size() > 1) text.insert(0, fmt::format("with {}, ", run_label(one_, run_)));
+    if (!text.empty() && one_.all_runs().size() > 1 && brevity_ == Brevity::kNone)
+      text.insert(0, fmt::format("with {}, ", run_label(one_, run_)));
     doc::Blocks blocks{labelled_sentence(finding != nullptr ? "Evidence:" : "Why:", capitalized(text))};
     const harness::Remedy* const best = best_remedy(tried_);
     if (explained || tried_.remedies_tried || !needs_remedy(suite_, tried_) || best == nullptr) return blocks;
@@ -135,6 +151,7 @@ class RunAdvice {
 
   const harness::SuiteResult& suite_;
   const TerminalOptions& options_;
+  Brevity brevity_;
   const ScenarioFigures& one_;
   const harness::ScenarioResult& scenario_;
   const harness::RunResult& run_;
@@ -144,8 +161,8 @@ class RunAdvice {
 }  // namespace
 
 doc::Blocks advice_blocks(const harness::SuiteResult& suite, const ScenarioFigures& one, const harness::RunResult& run,
-                          const TerminalOptions& options) {
-  return RunAdvice(suite, one, run, options).blocks();
+                          const TerminalOptions& options, Brevity brevity) {
+  return RunAdvice(suite, one, run, options, brevity).blocks();
 }
 
 doc::Blocks short_advice_blocks(const harness::SuiteResult& suite, const ScenarioFigures& one) {

@@ -41,17 +41,17 @@ std::string_view check_of_figure(const KeyFigure& figure) {
 
 class CheckList {
  public:
-  CheckList(const ScenarioFigures& one, const harness::RunResult& shown)
-      : one_(one), scenario_(*one.scenario), shown_(shown) {}
+  CheckList(const ScenarioFigures& one, const harness::RunResult& shown, Brevity brevity)
+      : one_(one), scenario_(*one.scenario), shown_(shown), brevity_(brevity) {}
 
   doc::Blocks blocks() {
     add_guarantees();
     for (const KeyFigure& figure : one_.figures)
       if (figure.is_time() && figure.limit) add_limit(figure);
-    add_margin();
+    if (brevity_ < Brevity::kNoMargin) add_margin();
     add_violations();
     add_harm();
-    add_others();
+    if (brevity_ < Brevity::kFewFaults) add_others();
     add_reasons();
     return blocks_;
   }
@@ -66,7 +66,9 @@ class CheckList {
   /// It qualifies the limits, so it stands below the last of them.
   void add_margin() {
     doc::Blocks& place = blocks_.empty() ? blocks_ : std::get<doc::Finding>(blocks_.back().content).details;
-    doc::append(place, only_in(doc::kTerminal, sentence_blocks(margin_sentences(scenario_))));
+    doc::append(place, only_in(doc::kTerminal,
+                               sentence_blocks(brevity_ < Brevity::kKeysOnly ? margin_sentences(scenario_)
+                                                                             : short_margin_sentences(scenario_))));
   }
 
   const harness::InvariantTally* tally_of(std::string_view check) const {
@@ -78,17 +80,20 @@ class CheckList {
     return tally.held > 0 && tally.violated + tally.waived == 0;
   }
 
-  /// " with seeds 2 and 3"; "" if there is only one run.
+  /// " with seeds 2 and 3", or " in 2 of 3 runs"; "" if there is only one run.
   std::string failing_seeds(std::string_view check) const {
     std::vector<uint64_t> seeds;
     for (const harness::RunResult* run : one_.runs)
       if (violation_in(*run, check) != nullptr) seeds.push_back(run->seed);
-    return one_.runs.size() == 1 || seeds.empty() ? "" : " with " + seeds_text(seeds);
+    if (one_.runs.size() == 1 || seeds.empty()) return {};
+    if (brevity_ == Brevity::kNone) return " with " + seeds_text(seeds);
+    return fmt::format(" in {} of {} runs", grouped(seeds.size()), grouped(one_.runs.size()));
   }
 
   /// " (seed 3)" if the answer's command does not repeat `figure`, and failing_seeds() leaves its seed open.
   std::string other_seed(const KeyFigure& figure, const harness::InvariantTally& tally) const {
-    if (figure.run == nullptr || figure.run == &shown_ || (!figure.other_phase && tally.violated == 1)) return {};
+    const bool is_named = brevity_ == Brevity::kNone && !figure.other_phase && tally.violated == 1;
+    if (figure.run == nullptr || figure.run == &shown_ || is_named) return {};
     return fmt::format(" (seed {})", figure.run->seed);
   }
 
@@ -116,14 +121,16 @@ class CheckList {
     const std::string_view check = check_of_figure(figure);
     const std::string name = figure.key == "recovery_time" ? "recovery" : uncapitalized(figure.name);
     const Duration limit{figure.limit.value_or(0)};
+    const bool is_missed = figure.lower_bound || figure.value > figure.limit;
+    const bool names_phase = figure.other_phase && (is_missed || brevity_ == Brevity::kNone);
     const std::string line = fmt::format("{} {}(limit {}){}", name, figure.value ? figure.text + " " : "",
-                                         for_people(limit), figure.other_phase ? " at another phase" : "");
+                                         for_people(limit), names_phase ? " at another phase" : "");
     if (check.empty()) return add_quantile(figure, line);
     const harness::InvariantTally* const tally = tally_of(check);
     if (tally == nullptr || ranges::count(scenario_.expected_violations, check) != 0) return;
-    if ((figure.lower_bound || figure.value > figure.limit) && is_excused(figure, *tally)) {
+    if (is_missed && is_excused(figure, *tally)) {
       add(Tone::kDoubt, line);
-    } else if (figure.lower_bound || figure.value > figure.limit) {
+    } else if (is_missed) {
       add(Tone::kBad, line + (figure.other_phase ? "" : failing_seeds(check)) + other_seed(figure, *tally));
       listed_.emplace(check);
     } else if (always_held(*tally)) {
@@ -161,7 +168,8 @@ class CheckList {
     if (finding == nullptr) return;
     std::string line = tally.invariant + (tally.expected_violated ? " fails as expected" : " fails");
     line += fmt::format("{}: {}", failing_seeds(tally.invariant), finding->summary);
-    if (one_.runs.size() > 1 && tally.violated > 1) line += fmt::format(" (seed {})", run->seed);
+    if (one_.runs.size() > 1 && (brevity_ == Brevity::kNone ? tally.violated > 1 : run != &shown_))
+      line += fmt::format(" (seed {})", run->seed);
     const bool counts_records = finding->lost + finding->doubled > 0;
     if (counts_records && record_weight(*run) > 1)
       line += fmt::format("; each simulated record stands for {}", grouped(record_weight(*run)));
@@ -194,7 +202,8 @@ class CheckList {
     });
     const std::vector<std::string> harm = harm_clauses(run);
     if (harm.empty() || harm_listed_) return;
-    add_problem(Tone::kWarning, in_prose(harm) + (runs.size() > 1 ? fmt::format(" ({})", run_label(one_, run)) : ""));
+    const std::string label = brevity_ == Brevity::kNone ? run_label(one_, run) : "in the worst run";
+    add_problem(Tone::kWarning, in_prose(harm) + (runs.size() > 1 ? fmt::format(" ({})", label) : ""));
   }
 
   void add_others() {
@@ -219,6 +228,7 @@ class CheckList {
   const ScenarioFigures& one_;
   const harness::ScenarioResult& scenario_;
   const harness::RunResult& shown_;
+  Brevity brevity_;
   std::set<std::string> listed_;
   bool harm_listed_ = false;
   doc::Blocks blocks_;
@@ -226,8 +236,8 @@ class CheckList {
 
 }  // namespace
 
-doc::Blocks check_findings(const ScenarioFigures& one, const harness::RunResult& shown) {
-  return CheckList(one, shown).blocks();
+doc::Blocks check_findings(const ScenarioFigures& one, const harness::RunResult& shown, Brevity brevity) {
+  return CheckList(one, shown, brevity).blocks();
 }
 
 }  // namespace wavetank::reports

@@ -70,7 +70,7 @@ class RunFigures {
       const auto first = ranges::find(run_.findings, faults::Verdict::kViolated, &faults::Finding::verdict);
       add("Violated", joined(harness::violated_by(run_)) + (counts.violated == 1 ? ": " + first->summary : ""));
     }
-    if (!run_.real || run_.real->deterministic) add("Digest", to_string(run_.digest));
+    if (verbose && (!run_.real || run_.real->deterministic)) add("Digest", to_string(run_.digest));
     if (run_.real) {
       for (const auto& [label, fact] : real_run_facts(*run_.real)) add(label, fact);
       add("Note", real_run_note({&run_, 1}));
@@ -190,8 +190,9 @@ void CheckCounts::add(faults::Verdict verdict) {
 }
 
 std::string CheckCounts::text() const {
-  return fmt::format("{} held, {}{} waived, {} not exercised", grouped(held),
-                     violated == 0 ? "" : grouped(violated) + " violated, ", grouped(waived), grouped(not_exercised));
+  return fmt::format("{} held, {}{}{} not exercised", grouped(held),
+                     violated == 0 ? "" : grouped(violated) + " violated, ",
+                     waived == 0 ? "" : grouped(waived) + " waived, ", grouped(not_exercised));
 }
 
 }  // namespace wavetank::reports

@@ -23,7 +23,7 @@ struct CheckCounts {
   uint64_t not_exercised = 0;
 
   void add(faults::Verdict verdict);
-  /// "21 held, 1 violated, 2 waived, 4 not exercised"; violations only if there are any.
+  /// "21 held, 1 violated, 2 waived, 4 not exercised"; violations and waivers only if there are any.
   std::string text() const;
 };
 

@@ -8,11 +8,13 @@
 
 #include "base/ranges.h"
 #include "reports/answers/advice_blocks.h"
+#include "reports/answers/brevity.h"
 #include "reports/answers/check_findings.h"
 #include "reports/answers/run_blocks.h"
 #include "reports/answers/run_details.h"
 #include "reports/answers/shown_run.h"
 #include "reports/answers/verdict_blocks.h"
+#include "reports/document/render.h"
 #include "reports/figures/fault_table.h"
 #include "reports/figures/objective.h"
 #include "reports/figures/worst_run.h"
@@ -31,7 +33,10 @@ namespace {
 
 using harness::RunResult;
 
-constexpr size_t kBriefFaults = 8;
+// The lengths of the brief answer, with the verdict's lines above and below these blocks.
+constexpr size_t kLinesOfPass = 14;
+constexpr size_t kMostLines = 22;
+constexpr size_t kVerdictLines = 2;
 
 doc::Chart scenario_chart(std::string id, const Contents& contents, const ScenarioFigures& one) {
   return {.id = std::move(id), .index = static_cast<size_t>(one.scenario - contents.suite.scenarios.data())};
@@ -43,23 +48,30 @@ doc::Text judged_cell(const FaultCell& cell) {
 }
 
 /// The brief view keeps the rows that miss a limit, and then those with the longest recovery. A page adds bars.
-doc::Chart fault_chart(const Contents& contents, const ScenarioFigures& one) {
+doc::Chart fault_chart(const Contents& contents, const ScenarioFigures& one, Brevity brevity = Brevity::kNone) {
   const FaultTable faults = fault_table(one);
-  doc::Table table{"Each fault", {{"fault"}, {""}, {faults.recovery_title}, {faults.gap_title}, {""}}};
+  const bool has_ids = faults.needs_ids || brevity == Brevity::kNone;
+  const size_t listed = brevity < Brevity::kFewFaults ? 8 : 3;
+  doc::Table table{"Each fault",
+                   {{has_ids ? "fault" : ""},
+                    {.name = has_ids ? "" : "fault", .fit = doc::Table::Fit::kShorten},
+                    {faults.recovery_title},
+                    {faults.gap_title},
+                    {""}}};
   std::vector<size_t> order;
   for (const FaultRow& row : faults.rows) {
     order.push_back(table.rows.size());
-    table.rows.push_back({{row.id, doc::prose(row.description), judged_cell(row.recovery),
+    table.rows.push_back({{has_ids ? row.id : "", doc::prose(row.description), judged_cell(row.recovery),
                            faults.gap_title.empty() ? "" : judged_cell(row.output_gap), row.remark}});
   }
   ranges::stable_sort(order, std::greater(),
                       [&](size_t i) { return std::pair(faults.rows[i].misses_limit(), faults.rows[i].longest); });
-  for (size_t rank = kBriefFaults; rank < order.size(); ++rank) table.rows[order[rank]].shown = doc::kDetail;
+  for (size_t rank = listed; rank < order.size(); ++rank) table.rows[order[rank]].shown = doc::kDetail;
   doc::Chart chart = scenario_chart("faults", contents, one);
   chart.fallback = {table};
-  if (order.size() > kBriefFaults)
+  if (order.size() > listed)
     chart.fallback.push_back(
-        doc::paragraph(doc::text("… and {} more (--verbose)", doc::count(order.size() - kBriefFaults)), doc::kBrief));
+        doc::paragraph(doc::text("… and {} more (--verbose)", doc::count(order.size() - listed)), doc::kBrief));
   return chart;
 }
 
@@ -82,27 +94,8 @@ class ScenarioAnswer {
         run_(*headline_run(suite_, one)) {}
 
   doc::Blocks blocks(unsigned full) const {
-    const unsigned brief = doc::kTerminal & ~full;
-    const doc::Blocks checks = check_findings(one_, run_);
-    doc::Blocks blocks = only_in(doc::kPage, page_lead());
-    doc::append(blocks, only_in(doc::kPage, checks));
-    blocks.push_back(doc::paragraph(simulation_sentence(), doc::kTerminal));
-    blocks.push_back(doc::paragraph(doc::prose(scenario_.summary), run_.real ? doc::kTerminal : doc::kAlways));
-    blocks.push_back(doc::note(doc::prose(setting()), doc::kPage));
-    blocks.emplace_back(scenario_chart("key-figures", contents_, one_));
-    doc::append(blocks, only_in(doc::kPage, worse_run_blocks(suite_, one_)));
-    doc::append(blocks, only_in(run_.real ? doc::kPage : doc::kAlways, {fault_chart(contents_, one_)}));
-    blocks.push_back(set_apart(only_in(doc::kTerminal, run_.real ? sentence_blocks({harm_sentence()}) : checks)));
-    doc::append(blocks, only_in(doc::kPage, {margin_paragraph(scenario_)}));
-    blocks.emplace_back(scenario_chart("timeline", contents_, one_));
-    doc::append(blocks, only_in(full, details()));
-
-    doc::Blocks ending = only_in(doc::kTerminal, remarks());
-    doc::append(ending, only_in(run_.real ? doc::kTerminal : 0, real_remarks()));
-    doc::append(ending, only_in(brief | doc::kPage, advice_blocks(suite_, one_, run_, options_)));
-    doc::append(ending, only_in(brief, footer()));
-    doc::append(ending, commands());
-    blocks.push_back(set_apart(std::move(ending)));
+    doc::Blocks blocks = only_in(full | doc::kPage, full_blocks());
+    if ((full & doc::kBrief) == 0) doc::append(blocks, only_in(doc::kBrief, brief_blocks()));
     return blocks;
   }
 
@@ -117,6 +110,56 @@ class ScenarioAnswer {
   }
 
  private:
+  /// Says as much as fits.
+  doc::Blocks brief_blocks() const {
+    const bool passed = scenario_.conclusion == harness::ScenarioResult::Conclusion::kPassed;
+    for (Brevity brevity = Brevity::kNoSeeds;; brevity = static_cast<Brevity>(std::to_underlying(brevity) + 1)) {
+      doc::Blocks blocks = brief_blocks(brevity);
+      const std::string text = doc::to_terminal(blocks, {.width = kReportColumns});
+      const size_t lines = static_cast<size_t>(ranges::count(text, '\n')) + kVerdictLines;
+      const size_t most = passed && brevity < Brevity::kPlainPass ? kLinesOfPass : kMostLines;
+      if (lines <= most || brevity == Brevity::kPlainFailure) return blocks;
+    }
+  }
+
+  doc::Blocks brief_blocks(Brevity brevity) const {
+    const bool is_roomy = brevity < Brevity::kKeysOnly;
+    doc::Blocks blocks{doc::paragraph(simulation_sentence()),
+                       doc::paragraph(doc::prose(is_roomy ? scenario_.summary : "")),
+                       fault_chart(contents_, one_, brevity), set_apart(check_findings(one_, run_, brevity))};
+    doc::Blocks ending = remarks();
+    doc::append(ending, advice_blocks(suite_, one_, run_, options_, brevity));
+    ending.push_back(doc::paragraph(caveat_count(suite_)));
+    doc::append(ending, commands());
+    blocks.emplace_back(doc::Section{.blocks = std::move(ending)});
+    blocks.back().apart = is_roomy;
+    return blocks;
+  }
+
+  /// For a page, and for a terminal that shows the details of the worst run.
+  doc::Blocks full_blocks() const {
+    const doc::Blocks checks = check_findings(one_, run_);
+    doc::Blocks blocks = only_in(doc::kPage, page_lead());
+    doc::append(blocks, only_in(doc::kPage, checks));
+    blocks.push_back(doc::paragraph(simulation_sentence(), doc::kTerminal));
+    blocks.push_back(doc::paragraph(doc::prose(scenario_.summary), run_.real ? doc::kTerminal : doc::kAlways));
+    blocks.push_back(doc::note(doc::prose(setting()), doc::kPage));
+    blocks.emplace_back(scenario_chart("key-figures", contents_, one_));
+    doc::append(blocks, only_in(doc::kPage, worse_run_blocks(suite_, one_)));
+    doc::append(blocks, only_in(run_.real ? doc::kPage : doc::kAlways, {fault_chart(contents_, one_)}));
+    blocks.push_back(set_apart(only_in(doc::kTerminal, run_.real ? sentence_blocks({harm_sentence()}) : checks)));
+    doc::append(blocks, only_in(doc::kPage, {margin_paragraph(scenario_)}));
+    blocks.emplace_back(scenario_chart("timeline", contents_, one_));
+    doc::append(blocks, only_in(doc::kTerminal, details()));
+
+    doc::Blocks ending = only_in(doc::kTerminal, remarks());
+    doc::append(ending, only_in(run_.real ? doc::kTerminal : 0, real_remarks()));
+    doc::append(ending, only_in(doc::kPage, advice_blocks(suite_, one_, run_, options_)));
+    doc::append(ending, commands());
+    blocks.push_back(set_apart(std::move(ending)));
+    return blocks;
+  }
+
   doc::Blocks page_lead() const {
     const bool cut_short = suite_.interrupted || suite_.stopped_at_max_fail;
     std::vector<std::string> lead{cut_short ? failures_sentence(suite_)
@@ -202,10 +245,6 @@ class ScenarioAnswer {
     std::vector<std::string> all{stays_slower_sentence(run_)};
     if (run_.scale && run_.scale->overloaded) all.emplace_back("The job cannot keep up with its input.");
     for (std::string& sentence : weak_fault_sentences(suite_)) all.push_back(std::move(sentence));
-    if (scenario_.folded_runs > 0)
-      all.push_back(
-          fmt::format("A folded job ran {0} seeds and chose the slowest; `--seeds {0}` runs all on the whole job.",
-                      scenario_.folded_runs));
     if (suite_.interrupted || suite_.stopped_at_max_fail) all.push_back(failures_sentence(suite_));
     for (const harness::Hazard& hazard : scenario_.subject.named_hazards) all.push_back(hazard_remark(hazard));
     if (!run_.real && !scenario_.subject.system.empty() && scenario_.subject.of_records && scenario_.guarantees.empty())
@@ -214,6 +253,11 @@ class ScenarioAnswer {
     if (scenario_.failing == 0) all.push_back(stall_advice({one_}));
     doc::Blocks blocks = only_in(run_.real ? 0 : doc::kBrief, sentence_blocks(brief));
     doc::append(blocks, sentence_blocks(all));
+    if (scenario_.folded_runs > 0)
+      blocks.push_back(doc::paragraph(
+          doc::text("A folded job ran {} seeds and chose the slowest; `--seeds {}` runs all on the whole job.",
+                    doc::count(scenario_.folded_runs), doc::count(scenario_.folded_runs)),
+          doc::kVerbose));
     return blocks;
   }
 
@@ -227,18 +271,13 @@ class ScenarioAnswer {
     return blocks;
   }
 
-  doc::Blocks footer() const {
-    const bool one_run = one_.all_runs().size() == 1 && !harness::has_no_result(run_.outcome);
-    return {doc::paragraph(caveat_count(suite_)), doc::Command{one_run ? to_string(run_.digest) : "", "Digest:"}};
-  }
-
   bool fails() const { return one_.is_phase_run(run_) ? scenario_.failed_over_suite : failing(suite_, run_); }
 
   std::string command_label() const {
     return fails() ? "Reproduce:" : one_.all_runs().size() > 1 ? "Repeat the worst run:" : "Repeat this run:";
   }
 
-  /// The brief view of a pass has a command only if the seed alone would not repeat the run.
+  /// The brief view has a command only for a failure.
   doc::Blocks commands() const {
     doc::Blocks blocks;
     if (fails())
@@ -246,7 +285,7 @@ class ScenarioAnswer {
                        reproduce_blocks(run_, settings_of(suite_, run_)));
     else if (one_.all_runs().size() > 1)
       blocks.emplace_back(doc::Command{reproduce_command(run_, settings_of(suite_, run_)), command_label()},
-                          one_.is_phase_run(run_) ? doc::kAlways : doc::kDetail);
+                          doc::kDetail);
     for (const RunResult* run : one_.runs) doc::append(blocks, only_in(doc::kTerminal, shrunk_blocks(*run)));
     return blocks;
   }

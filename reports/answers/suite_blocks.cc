@@ -88,15 +88,20 @@ size_t listed_count(const std::vector<ScenarioFigures>& all) {
 
 /// The figures behind the column `shown run` are those of that run.
 doc::Table scenario_table(const SuiteResult& suite, const std::vector<ScenarioFigures>& all) {
+  using Fit = doc::Table::Fit;
   const std::vector<KeyFigure> columns = figure_columns(all);
   const bool limits = ranges::any_of(all, [](const auto& one) { return one.scenario->recovery_limit.has_value(); });
   const bool several_runs = ranges::any_of(all, [](const auto& one) { return one.all_runs().size() > 1; });
   const size_t listed = listed_count(all);
-  doc::Table table{"Each scenario", {{"scenario"}, {"seeds", true}, {"failing", true}}};
-  if (several_runs) table.columns.insert(table.columns.end(), {{"recovery p50"}, {"shown run"}});
+  doc::Table table{"Each scenario", {{"scenario"}, {"runs", true}, {"failing", true}}};
+  if (several_runs)
+    table.columns.insert(table.columns.end(),
+                         {{.name = "recovery p50", .fit = Fit::kOmit}, {.name = "shown run", .shown = doc::kDetail}});
   table.columns.push_back({"recovery"});
   if (limits) table.columns.push_back({"limit"});
-  for (const KeyFigure& column : columns) table.columns.push_back({in_small_letters(column.name)});
+  for (const KeyFigure& column : columns)
+    table.columns.push_back(
+        {.name = in_small_letters(column.name), .fit = column.key.starts_with("latency") ? Fit::kOmit : Fit::kKeep});
   for (const ScenarioFigures& one : all) {
     const ScenarioResult& scenario = *one.scenario;
     const ScenarioFigures shown = shown_figures(suite, one);
@@ -282,7 +287,7 @@ doc::Text totals(const SuiteResult& suite) {
   return doc::join({doc::count(suite.scenarios.size(), "scenario"), doc::count(done, "run"),
                     doc::text("{} failing", doc::count(failing_runs)),
                     done < suite.planned ? doc::text("{} not run", doc::count(suite.planned - done)) : "",
-                    suite.repeated > 0 ? doc::text("{} repeated to compare digests", doc::count(suite.repeated)) : "",
+                    suite.repeated > 0 ? doc::text("{} repeated to check determinism", doc::count(suite.repeated)) : "",
                     doc::text("in {}", suite.wall_time)});
 }
 

@@ -49,6 +49,14 @@ doc::Text scenario_subject(const Contents& contents) {
   return doc::strong(contents.suite.scenarios.front().name) + ", " + seeds_text(seeds);
 }
 
+/// "orders, 3 runs". The details of a real run follow, so its seed is named.
+doc::Text brief_subject(const Contents& contents) {
+  const SuiteResult& suite = contents.suite;
+  if (has_real_runs(suite)) return scenario_subject(contents);
+  return doc::join({doc::strong(suite.scenarios.front().name),
+                    suite.runs.size() > 1 ? doc::Text(doc::count(suite.runs.size(), "run")) : doc::Text()});
+}
+
 /// Of many sentences only the last, which lists the assumed keys. The rows have each scenario's own.
 doc::Blocks page_margins(const SuiteResult& suite) {
   constexpr size_t kMostSentences = 3;
@@ -81,7 +89,7 @@ doc::Document plain_document(const Contents& contents, const std::vector<Scenari
   if (const unsigned terminal = views_of_one_scenario(contents, options) & doc::kTerminal; terminal != 0) {
     const doc::Verdict whole = verdict_block(contents, scenario_subject(contents));
     // The last line has what qualifies the verdict, so that the short answer says it once.
-    doc::append(blocks, only_in(terminal, {{doc::Verdict{whole.tone, whole.word, whole.subject}, doc::kBrief},
+    doc::append(blocks, only_in(terminal, {{doc::Verdict{whole.tone, whole.word, brief_subject(contents)}, doc::kBrief},
                                            {whole, doc::kVerbose}}));
   }
   doc::append(blocks, blocks_of_runs(contents, all, options));

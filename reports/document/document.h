@@ -55,10 +55,13 @@ struct Finding {
 };
 
 struct Table {
+  /// What the brief view of a terminal does with a column if the rows would wrap.
+  enum class Fit : uint8_t { kKeep, kShorten, kOmit };
   struct Column {
     std::string name;  ///< as the terminal shows it; a page begins it with a capital
     bool is_number = false;
     Shown shown = kAlways;
+    Fit fit = Fit::kKeep;
   };
   struct Row {
     std::vector<Text> cells;     ///< the first names the row; missing ones are empty

@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "reports/document/document.h"
@@ -18,6 +19,9 @@ struct TerminalView {
 /// Control characters are shown and never sent, and no line is a command for a CI runner. The default view is the plain
 /// text of JUnit's messages and GitHub's annotations.
 std::string to_terminal(const Blocks& blocks, const TerminalView& view = {});
+
+/// Whether the space at `place` stands between a number and its unit, where no line may break.
+bool precedes_unit(std::string_view text, size_t place);
 
 /// The brief view, as GitHub renders Markdown.
 std::string to_markdown(const Blocks& blocks);

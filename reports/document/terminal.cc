@@ -39,6 +39,26 @@ Text marked(Tone tone, const Text& text) {
   return mark_of(tone).empty() ? text : toned(tone, mark_of(tone)) + " " + text;
 }
 
+/// The end of the word that begins at `begin`. A number and its unit are one word.
+size_t end_of_word(std::string_view text, size_t begin) {
+  size_t end = text.find(' ', begin);
+  while (end != std::string_view::npos && precedes_unit(text, end)) end = text.find(' ', end + 1);
+  return std::min(end, text.size());
+}
+
+/// The first words of `text` that fit into `width` with an ellipsis. They leave no parenthesis open.
+Text shortened(const Text& text, size_t width) {
+  const std::string whole = plain(text);
+  if (characters(whole) <= width) return text;
+  std::string_view kept;
+  for (size_t end = end_of_word(whole, 0); end < whole.size(); end = end_of_word(whole, end + 1)) {
+    const std::string_view words = std::string_view(whole).substr(0, end);
+    if (characters(words) >= width) break;
+    if (ranges::count(words, '(') <= ranges::count(words, ')')) kept = words;
+  }
+  return kept.empty() ? text : Text(kept) + "…";
+}
+
 class TerminalWriter {
  public:
   explicit TerminalWriter(const TerminalView& view) : view_(view) {}
@@ -74,7 +94,26 @@ class TerminalWriter {
     write_indented(finding.details);
   }
 
-  void put(const Table& table) {
+  void put(Table table) {
+    for (size_t i = 0; i < table.columns.size() && !view_.verbose; ++i) fit_column(table, i);
+    std::vector<bool> to_the_right;
+    for (const Table::Column& column : table.columns) to_the_right.push_back(column.is_number);
+    align(painted_rows(table), to_the_right);
+  }
+
+  void fit_column(Table& table, size_t i) const {
+    Table::Column& column = table.columns[i];
+    if (column.fit == Table::Fit::kKeep) return;
+    const std::vector<size_t> widths = column_widths(painted_rows(table));
+    const size_t excess = excess_of(widths);
+    if (excess == 0) return;
+    const bool omits = column.fit == Table::Fit::kOmit;
+    if (omits) column.name.clear();
+    const size_t width = std::max(widths[i], excess + kNarrowestColumn) - excess;
+    for (Table::Row& row : table.rows) row.cells[i] = omits ? Text() : shortened(row.cells[i], width);
+  }
+
+  std::vector<std::vector<Painted>> painted_rows(const Table& table) const {
     std::vector<std::vector<Painted>> rows(1);
     for (const Table::Column& column : table.columns) rows[0].push_back(paint(toned(Tone::kQuiet, column.name)));
     const bool has_marks = ranges::any_of(table.rows, [](const auto& row) { return !mark_of(row.tone).empty(); });
@@ -85,9 +124,7 @@ class TerminalWriter {
       if (has_marks) cells[0] = paint(mark_of(row.tone).empty() ? "  " + row.cells[0] : marked(row.tone, row.cells[0]));
     }
     if (ranges::all_of(table.columns, &std::string::empty, &Table::Column::name)) rows.erase(rows.begin());
-    std::vector<bool> to_the_right;
-    for (const Table::Column& column : table.columns) to_the_right.push_back(column.is_number);
-    align(rows, to_the_right);
+    return rows;
   }
 
   void put(const Figures& figures) {
@@ -137,26 +174,37 @@ class TerminalWriter {
     out_.append(whole, 0, whole.find_last_not_of(' ') + 1).append("\n");
   }
 
-  /// If the rows are too wide for the view, the widest column gives way. A cell that no longer fits ends its line.
-  void align(const std::vector<std::vector<Painted>>& rows, const std::vector<bool>& to_the_right) {
-    const size_t margin = indent_ == 0 ? kIndent : 0;
-    std::vector<size_t> widths(to_the_right.size());
+  static std::vector<size_t> column_widths(const std::vector<std::vector<Painted>>& rows) {
+    std::vector<size_t> widths(rows.front().size());
     for (const std::vector<Painted>& row : rows)
       for (size_t i = 0; i < row.size(); ++i) widths[i] = std::max(widths[i], row[i].width);
-    size_t total = indent_ + margin;
+    return widths;
+  }
+
+  size_t table_margin() const { return indent_ == 0 ? kIndent : 0; }
+
+  /// By how much a table with these columns is wider than the view.
+  size_t excess_of(const std::vector<size_t>& widths) const {
+    size_t total = indent_ + table_margin();
     for (const size_t width : widths) total += width == 0 ? 0 : width + 2;
-    if (size_t& widest = *std::ranges::max_element(widths);
-        view_.width != 0 && total > view_.width + 2 && widest > kNarrowestColumn)
-      widest -= std::min(total - view_.width - 2, widest - kNarrowestColumn);
+    return view_.width != 0 && total > view_.width + 2 ? total - view_.width - 2 : 0;
+  }
+
+  /// If the rows are too wide for the view, the widest column gives way. A cell that no longer fits ends its line.
+  void align(const std::vector<std::vector<Painted>>& rows, const std::vector<bool>& to_the_right) {
+    std::vector<size_t> widths = column_widths(rows);
+    const size_t excess = excess_of(widths);
+    if (size_t& widest = *std::ranges::max_element(widths); widest > kNarrowestColumn)
+      widest -= std::min(excess, widest - kNarrowestColumn);
     separate();
-    for (const std::vector<Painted>& row : rows) put_row(row, widths, to_the_right, margin);
+    for (const std::vector<Painted>& row : rows) put_row(row, widths, to_the_right);
     separate();
   }
 
   void put_row(const std::vector<Painted>& row, const std::vector<size_t>& widths,
-               const std::vector<bool>& to_the_right, size_t margin) {
+               const std::vector<bool>& to_the_right) {
     Painted text;
-    size_t column = margin;
+    size_t column = table_margin();
     for (size_t i = 0; i < row.size(); column += widths[i] == 0 ? 0 : widths[i] + 2, ++i) {
       if (row[i].width == 0) continue;
       if (text.width > 0 && text.width + 2 > column) line(std::exchange(text, {}));
@@ -189,8 +237,7 @@ class TerminalWriter {
     for (Span span : text.spans) {
       const std::string whole = span.text;
       for (size_t begin = 0; begin <= whole.size();) {
-        const size_t end =
-            span.kind == Span::Kind::kWords ? std::min(whole.find(' ', begin), whole.size()) : whole.size();
+        const size_t end = span.kind == Span::Kind::kWords ? end_of_word(whole, begin) : whole.size();
         if (begin > 0) words.emplace_back();
         span.text = whole.substr(begin, end - begin);
         words.back() += paint(span);
@@ -224,6 +271,15 @@ class TerminalWriter {
 };
 
 }  // namespace
+
+bool precedes_unit(std::string_view text, size_t place) {
+  static constexpr std::string_view kUnits[] = {"ns", "us", "ms", "s",  "min", "h",  "d",   "%",   "B",
+                                                "kB", "KB", "MB", "GB", "TB",  "PB", "KiB", "MiB", "GiB"};
+  if (place == 0 || std::isdigit(static_cast<unsigned char>(text[place - 1])) == 0) return false;
+  const std::string_view rest = text.substr(place + 1);
+  const std::string_view word = rest.substr(0, rest.find_first_of(" ,.;:)\x1b"));
+  return word.ends_with("/s") || ranges::contains(kUnits, word);
+}
 
 std::string to_terminal(const Blocks& blocks, const TerminalView& view) {
   TerminalWriter writer(view);

@@ -30,9 +30,6 @@ void widen(std::optional<SeedSpan>& range, Duration time, bool censored, bool un
   range->censored |= censored;
 }
 
-/// A periodic fault "F3" appears in a run as "F3#1", "F3#2" and so on.
-std::string written_fault_id(const std::string& id) { return id.substr(0, id.find('#')); }
-
 struct FaultTimes {
   std::optional<SeedSpan> recovery;
   std::optional<SeedSpan> gap;
@@ -135,6 +132,8 @@ std::vector<FaultRow> described_faults(const harness::ScenarioResult& scenario) 
 
 }  // namespace
 
+std::string written_fault_id(const std::string& id) { return id.substr(0, id.find('#')); }
+
 FaultTable fault_table(const ScenarioFigures& one) {
   const harness::ScenarioResult& scenario = *one.scenario;
   const auto has_result = [](const harness::RunResult* run) { return !harness::has_no_result(run->outcome); };
@@ -146,8 +145,12 @@ FaultTable fault_table(const ScenarioFigures& one) {
     table.rows.push_back({"rescale", "a savepoint and a restart"});
   if (times_of_fault(one, "").recovery) table.rows.push_back({"", "a failure without a fault"});
 
+  table.needs_ids = !scenario.reasons.empty();
+  for (size_t i = 0; i < scenario.faults.size(); ++i)
+    table.needs_ids |= scenario.faults[i].id != fmt::format("F{}", i + 1);
   for (FaultRow& row : table.rows) {
     const FaultTimes times = times_of_fault(one, row.id);
+    table.needs_ids |= !times.shared_with.empty();
     row.recovery = fault_cell(times.recovery, scenario.recovery_limit);
     row.output_gap = fault_cell(times.gap, scenario.subject.output_gap_limit);
     row.remark = fault_remark(times);

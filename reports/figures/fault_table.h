@@ -35,7 +35,12 @@ struct FaultTable {
   std::string recovery_title;  ///< "recovery (limit 60.0 s)"
   std::string gap_title;       ///< "" if the results have no output gap for each fault
   std::vector<FaultRow> rows;  ///< in the order of the scenario
+  /// The user has named a fault, or a remark or one of the scenario's reasons may refer to a fault's id.
+  bool needs_ids = false;
 };
+
+/// A repeated fault "F1#3" is written as "F1".
+std::string written_fault_id(const std::string& id);
 
 FaultTable fault_table(const ScenarioFigures& one);
 

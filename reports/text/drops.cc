@@ -103,7 +103,7 @@ std::string drops_advice(const harness::SuiteResult& suite, const harness::RunRe
                             ? late_advice(run, limit)
                             : fmt::format("{}. Accept that with {}.", harness::share_text(*each, accounting), limit));
   }
-  return fmt::format("In scenario `{}`, seed {}, {}", run.scenario, run.seed, fmt::join(sentences, " "));
+  return fmt::format("In scenario `{}`, {}", run.scenario, fmt::join(sentences, " "));
 }
 
 }  // namespace wavetank::reports

@@ -38,12 +38,23 @@ std::string margin_sentence(const harness::Margin& margin, bool passed) {
                      margin_trial_text(last), load);
 }
 
-std::vector<std::string> own_margin_sentences(const harness::ScenarioResult& scenario) {
+/// Without the assumptions.
+std::vector<std::string> load_sentences(const harness::ScenarioResult& scenario) {
   std::vector<std::string> sentences;
   if (scenario.margin)
     sentences.push_back(
         margin_sentence(*scenario.margin, scenario.conclusion == harness::ScenarioResult::Conclusion::kPassed));
   if (scenario.restart_fit && !scenario.usual_failure) sentences.push_back(restart_fit_text(*scenario.restart_fit));
+  return sentences;
+}
+
+std::string assumed_keys_sentence(const std::vector<std::string>& keys) {
+  constexpr size_t kListedKeys = 5;
+  return fmt::format("Assumed: {}.", in_prose(keys, kListedKeys));
+}
+
+std::vector<std::string> own_margin_sentences(const harness::ScenarioResult& scenario) {
+  std::vector<std::string> sentences = load_sentences(scenario);
   for (const harness::Assumption& assumption : scenario.assumptions)
     if (!assumption.remark.empty()) sentences.push_back(assumption.remark);
   return sentences;
@@ -74,8 +85,19 @@ std::vector<std::string> margin_sentences(const harness::ScenarioResult& scenari
   return sentences;
 }
 
+std::vector<std::string> short_margin_sentences(const harness::ScenarioResult& scenario) {
+  std::vector<std::string> sentences = load_sentences(scenario);
+  if (std::vector<std::string> all = margin_sentences(scenario); all.size() <= sentences.size() + 1) return all;
+  std::vector<std::string> keys;
+  for (const harness::Assumption& assumption : scenario.assumptions) {
+    const bool has_margin = scenario.margin && assumption.key == harness::kLoadKey;
+    if ((assumption.main && !has_margin) || !assumption.remark.empty()) keys.push_back(assumption.key);
+  }
+  sentences.push_back(assumed_keys_sentence(keys));
+  return sentences;
+}
+
 std::vector<std::string> suite_margin_sentences(const harness::SuiteResult& suite) {
-  constexpr size_t kListedKeys = 5;
   if (suite.scenarios.size() == 1) return margin_sentences(suite.scenarios.front());
   std::vector<std::string> sentences;
   std::vector<std::string> keys;
@@ -85,7 +107,7 @@ std::vector<std::string> suite_margin_sentences(const harness::SuiteResult& suit
     for (const harness::Assumption& assumption : scenario.assumptions)
       if (assumption.main && ranges::count(keys, assumption.key) == 0) keys.push_back(assumption.key);
   }
-  if (!keys.empty()) sentences.push_back(fmt::format("Assumed: {}.", in_prose(keys, kListedKeys)));
+  if (!keys.empty()) sentences.push_back(assumed_keys_sentence(keys));
   return sentences;
 }
 

@@ -115,13 +115,14 @@ const Remedy* best_remedy(const harness::RunResult& run) {
 
 std::string remedy_sentence(const Remedy& remedy) { return fmt::format("To {}, {}.", remedy.purpose, remedy.change); }
 
-std::string time_spent_clause(const harness::RunResult& run) {
+std::string time_spent_clause(const harness::RunResult& run, bool with_causes) {
   constexpr size_t kMostPhases = 2;
   std::vector<std::string> parts;
   for (const harness::TimeSpent& phase : run.time_spent)
     if (parts.size() < kMostPhases)
-      parts.push_back(fmt::format("{} {}{}", for_people(phase.length), phase.activity,
-                                  phase.decided_by.empty() ? "" : " (due to " + phase.decided_by + ")"));
+      parts.push_back(
+          fmt::format("{} {}{}", for_people(phase.length), phase.activity,
+                      phase.decided_by.empty() || !with_causes ? "" : " (due to " + phase.decided_by + ")"));
   return fmt::to_string(fmt::join(parts, " and "));
 }
 

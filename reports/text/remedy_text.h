@@ -26,7 +26,7 @@ std::string time_spent_sentence(const harness::RunResult& run);
 /// "a failed checkpoint restarted the job (…), and "; "" if the fault explains the restart.
 std::string trigger_clause(const harness::RunResult& run);
 /// The object of time_spent_sentence(): "11.5 s detecting the failure and 3.52 s restoring state".
-std::string time_spent_clause(const harness::RunResult& run);
+std::string time_spent_clause(const harness::RunResult& run, bool with_causes = true);
 /// A sentence for each remedy that its trial did not support.
 std::vector<std::string> rejected_remedies(const std::vector<harness::Remedy>& remedies);
 

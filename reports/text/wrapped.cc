@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "base/program_name.h"
+#include "reports/document/render.h"
 
 namespace wavetank::reports {
 namespace {
@@ -51,7 +52,8 @@ void append_wrapped(std::string& out, std::string_view line, size_t limit) {
   while (columns.back() - columns[begin] > room) {
     size_t cut = line.npos;
     for (size_t i = begin; i < line.size() && columns[i] - columns[begin] <= room; ++i)
-      if (line[i] == ' ' && columns[i] > (begin == 0 ? indent.size() : columns[begin])) cut = i;
+      if (line[i] == ' ' && !doc::precedes_unit(line, i) && columns[i] > (begin == 0 ? indent.size() : columns[begin]))
+        cut = i;
     if (cut == line.npos) cut = line.find(' ', begin + room);
     if (cut == line.npos || cut + 1 >= line.size()) break;
     out += line.substr(begin, cut - begin);

@@ -89,7 +89,7 @@ class CommandLine(unittest.TestCase):
     def test_in_this_process_the_result_is_the_same(self):
         digests = set()
         for arguments in ([], ["--no-fork"], ["-j", "1"]):
-            done = self.wavetank("run", "idle-crash", "--seed", "1", *arguments)
+            done = self.wavetank("run", "idle-crash", "--seed", "1", "--verbose", *arguments)
             digests.add([line for line in done.stdout.splitlines() if line.startswith("Digest")][0])
         self.assertEqual(len(digests), 1, digests)
 
@@ -257,9 +257,9 @@ class CommandLine(unittest.TestCase):
             self.assertEqual(repeated["runs"][0]["digest"], results["runs"][0]["digest"], name)
 
     def test_the_one_line_command_of_a_failure_fails_alike(self):
-        done = self.wavetank(*self.FAILING, "--seed", "1")
+        done = self.wavetank(*self.FAILING, "--seed", "1", "--verbose")
         line = re.search(r"Reproduce: wavetank (.*)", done.stdout).group(1)
-        again = self.wavetank(*shlex.split(line))
+        again = self.wavetank(*shlex.split(line), "--verbose")
         self.assertEqual(again.returncode, 1)
         self.assertEqual(re.search("Digest.*", again.stdout).group(), re.search("Digest.*", done.stdout).group())
 
@@ -340,7 +340,7 @@ class CommandLine(unittest.TestCase):
         at_once, _, at_the_end = done.stdout.partition("\n\n")
         for seed in (1, 2):
             self.assertIn(f"✗ idle-crash, seed {seed}: recovery-time: ", at_once)
-        self.assertIn("idle-crash, seeds 1 and 2: FAILED", at_the_end)
+        self.assertIn("idle-crash, 2 runs: FAILED", at_the_end)
         self.assertEqual(done.stdout.count(": FAILED"), 1, done.stdout)
         self.assertTrue(done.stdout.endswith("FAILED\n"))
 
@@ -370,7 +370,7 @@ class CommandLine(unittest.TestCase):
             one = self.wavetank("run", "idle-crash", *self.SHORT[:4], *settings, "--seed", "1")
             many = self.wavetank("run", "idle-crash", *self.SHORT[:4], *settings, "--seeds", "2")
             self.assertEqual((one.returncode, many.returncode), (code, code), one.stdout + many.stdout)
-            self.assertIn(f"idle-crash, seed 1: {word}\n", one.stdout)
+            self.assertIn(f"idle-crash: {word}\n", one.stdout)
             self.assertTrue(many.stdout.endswith(f"\n{word}\n"), many.stdout)
 
     def test_the_only_run_of_a_kept_failure_is_told_once(self):
@@ -499,7 +499,7 @@ class CommandLine(unittest.TestCase):
         seen, code = self.on_a_terminal(*self.FAILING, "--seed", "1", columns=60)
         self.assertEqual(code, 1, seen)
         plain = re.sub("\x1b\\[[0-9;]*[mK]", "", seen).replace("\r", "\n")
-        report = plain[plain.index("idle-crash, seed 1") :]  # warnings quote the file, and are not wrapped
+        report = plain[plain.index("idle-crash: FAILED") :]  # warnings quote the file, and are not wrapped
         wide = [line for line in report.split("\n") if len(line) > 60]
         # Diagnostics keep FILE:LINE: MESSAGE on one line, as a compiler's do.
         self.assertEqual([line for line in wide if "wavetank run" not in line and ": advice: " not in line], [])

@@ -37,7 +37,7 @@ class FoldedSeeds(ProgramCase):
         return [int(run["seed"]) for run in results["runs"]], results["scenarios"][0]["folded_runs"]
 
     def test_a_job_far_from_its_limit_runs_fewer_seeds_and_says_so(self):
-        seeds, folded = self.seeds(0)
+        seeds, folded = self.seeds(0, "--verbose")
         self.assertEqual((seeds[0], folded), (1, 3))
         self.assertLess(len(seeds), 3)
         self.assertIn("A folded job ran 3 seeds", self.printed)

@@ -213,7 +213,7 @@ class Outages(Runs):
         (short,) = self.run_text(BUSY, half_busy, "workload.duration=13s")["episodes"]
         self.assertAlmostEqual(short["ended_ns"], whole["ended_ns"], delta=2 * SECOND)
         self.assertTrue(short["outlasted_input"])
-        self.assertRegex(self.done.stdout, r"F1 .* projected")
+        self.assertRegex(self.done.stdout, r"a crash of .* projected")
         seconds = round((whole["ended_ns"] - whole["began_ns"]) / SECOND)
         fixed = BUSY.replace("at: 12s,", "at: 12s, phase: fixed,")  # the limits are for this moment
         # A projection is too inexact to meet a limit that is close.
@@ -237,8 +237,9 @@ class Terminal(Runs):
         for name in ("idle-crash", "worker-crash-partition"):
             done = self.wavetank("run", name, "--seed", "1")
             self.assert_short(done.stderr + done.stdout)
-            for label in ("  fault ", "✓ exactly-once", "✓ recovery", "Digest"):
+            for label in ("  fault ", "✓ exactly-once", "✓ recovery"):
                 self.assertIn("\n" + label, done.stdout)
+            self.assertNotRegex(done.stdout.partition("\n")[2], r"(?i)digest|seed|waived|another phase|\bF1\b")
             verbose = self.wavetank("run", name, "--seed", "1", "--verbose").stdout
             for label in ("Faults", "Recoveries", "Output gap", "Latency", "Checks", "Digest"):
                 self.assertIn("\n" + label, verbose)

@@ -141,7 +141,7 @@ class Phases(Case):
         runs = results["runs"] + results["scenarios"][0]["phase_runs"]
         self.assertEqual(figure["value"], max(map(gap, runs)))
         self.assertGreater(figure["value"], gap(results["runs"][0]))
-        self.wavetank("report", "r.json")
+        self.wavetank("report", "r.json", "--verbose")
         self.assertIn(f"output gap {figure['text']} (limit", self.printed)
         self.assertIn(figure["command"], self.printed)
 

@@ -152,8 +152,8 @@ class Runs(Case):
             cells = dict(zip(names, re.split(" {2,}", line[4:]), strict=True))
             command = self.check_view(row)
             self.assertEqual(shown[command], cells["scenario"])
-            self.assertEqual(cells["shown run"], f"seed {self.run_of(command)['seed']}")
-            self.assert_figures([(name, cells[name]) for name in names[5:] if name != "limit"], command)
+            self.assertRegex(text, rf"(?s){cells['scenario']} +\d+ +\d+ [^✓✗]*? seed {self.run_of(command)['seed']}\b")
+            self.assert_figures([(name, cells[name]) for name in names[4:] if name != "limit"], command)
             self.assert_figures(re.findall(r'"cell-name">([^<]*) </span><span class="figure">([^<]*)', row), command)
         worse = self.check_worse_runs(text)
         self.assertTrue(worse)
@@ -172,7 +172,7 @@ class Runs(Case):
         text = self.answer(PASSED, "run", "early.yaml", "--seed", "1", *QUICK, "--html", "page.html")
         command = self.check_view(self.page())
         self.assertIn("phase=any", command)
-        self.assert_all_checked(text, {command})
+        self.assert_all_checked(text, set())
         self.assert_figures(re.findall(rf"✓ (output gap) ({FIGURE})", text), command)
 
     def test_the_counts_of_a_run_agree_with_its_lists(self):

@@ -74,7 +74,7 @@ class Results(unittest.TestCase):
 
     def test_a_report_of_one_file_says_what_the_run_said(self):
         done = self.wavetank(0, "report", self.shard("whole"))
-        self.assertRegex(done.stdout, rf"^{SCENARIO}, seeds 1\.\.16: PASSED")
+        self.assertRegex(done.stdout, rf"^{SCENARIO}, 16 runs: PASSED")
         self.assertIn("PASSED", done.stdout)
         with open(self.shard("whole"), encoding="utf-8") as file:
             self.assertEqual(self.wavetank(0, "report", self.shard("whole"), "--format", "json").stdout, file.read())
@@ -446,7 +446,7 @@ expect: {{recovery_time: {{max: 1s}}}}
             self.assertEqual(self.expected(name)[:2], (self.SEEDS, self.SEEDS))
 
     def test_every_document_has_the_figures_of_the_runs(self):
-        cells = r"\| ✗ (\w+) \| (\d+) \| (\d+) \| ([^|]+) \| seed \d+ \| ([^|]+) \|"
+        cells = r"\| ✗ (\w+) \| (\d+) \| (\d+) \| ([^|]+) \| ([^|]+) \|"
         readers = {
             "json": lambda text: {s["name"]: (s["runs"], s["failing"], s["recovery"]["quantiles"][0]["value_ns"] / 1e9,
                                               s["recovery"]["max_ns"] / 1e9) for s in json.loads(text)["scenarios"]},
@@ -459,7 +459,7 @@ expect: {{recovery_time: {{max: 1s}}}}
         self.assertEqual({*readers, "perfetto"}, set(self.formats()), "a new document needs a reader here")
         for name, figures_of in readers.items():
             self.assert_figures(figures_of(self.read(name)), name)
-        row = r"(?m)^ *✗ (\w+) +(\d+) +(\d+)  +(.+?)  +seed \d+  +(.+?)  "
+        row = r"(?m)^ *✗ (\w+) +(\d+) +(\d+)  +(.+?)  +(.+?)  "
         for where, text, pattern in (("terminal", self.terminal, row), ("step.md", self.read("step.md"), cells)):
             self.assert_figures({name: figures for name, *figures in re.findall(pattern, text)}, where)
 

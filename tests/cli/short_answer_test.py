@@ -74,7 +74,7 @@ class ShortAnswer(unittest.TestCase):
     def test_only_the_fault_over_the_limit_is_marked(self):
         text = self.answer(1, "expect.recovery_time.max=15s")
         self.assertEqual([cells[0][0] for cells in self.rows.values()], ["✓", "✗", "✓"])
-        self.assertRegex(text, r"Why: +With seed \d, the recovery from long spent")
+        self.assertRegex(text, r"Why: +The recovery from long spent")
         slowest = max(self.runs, key=lambda run: max(episode["total_ns"] for episode in run["episodes"]))
         self.assertIn(f"Reproduce: wavetank run job.yaml --seed {slowest['seed']} ", text)
 

@@ -23,7 +23,9 @@ class DemoTest(unittest.TestCase):
     def test_the_demo_reports_what_the_whole_program_does(self):
         text, page = reports_of(BUILD / "wavetank-demo", SCENARIO)
         expected_text, expected_page = reports_of(BUILD / "wavetank", "run", SCENARIO, "--html")
-        self.assertRegex(text, r"^ad-attribution, seeds? [\d., ]+: PASSED")
+        self.assertRegex(text, r"^ad-attribution(, \d+ runs)?: PASSED")
+        self.assertLessEqual(len(text.splitlines()), 14, text)
+        self.assertNotRegex(text, r"(?i)digest|seed|waived|another phase|\bF1\b")
         self.assertEqual(text, expected_text)
         self.assertEqual(page.split("<"), expected_page.split("<"))
 

@@ -91,5 +91,20 @@ TEST(Document, no_text_changes_the_structure_of_a_medium) {
   }));
 }
 
+TEST(TerminalLayout, no_line_breaks_between_a_number_and_its_unit) {
+  const std::string words(36, 'a');
+  EXPECT_EQ(to_terminal({paragraph(words + " 45 MB/s or 3 more")}, {.width = 40}), words + "\n45 MB/s or 3 more\n");
+  EXPECT_EQ(to_terminal({paragraph(words + " 45 seeds")}, {.width = 40}), words + " 45\nseeds\n");
+}
+
+TEST(TerminalLayout, a_wide_table_shortens_or_omits_the_columns_that_allow_it) {
+  Table table{"", {{.name = "fault", .fit = Table::Fit::kShorten}, {"recovery"}}};
+  table.rows = {{{"a crash of one worker (back after 30s)", "3 min 40 s"}}};
+  EXPECT_TRUE(to_terminal({table}, {.width = 44}).ends_with("\n  a crash of one worker…  3 min 40 s\n"));
+  EXPECT_NE(to_terminal({table}, {.verbose = true, .width = 44}).find("(back after 30s)"), std::string::npos);
+  table.columns = {{"fault"}, {.name = "recovery", .fit = Table::Fit::kOmit}};
+  EXPECT_EQ(to_terminal({table}, {.width = 44}), "  fault\n  a crash of one worker (back after 30s)\n");
+}
+
 }  // namespace
 }  // namespace wavetank::reports::doc

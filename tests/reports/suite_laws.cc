@@ -130,7 +130,25 @@ RC_GTEST_PROP(SuiteLaws, the_headline_is_the_worst_of_all_runs_and_its_command_n
   RC_ASSERT(has(to_json({suite}), command + "\""));
   RC_ASSERT(has(terminal_text(suite), for_people(harness::longest_recovery(worst))));
   if (runs.size() > 1) RC_ASSERT(has(page_text(suite, "</section>"), command + " "));
-  if (!worst.options.empty() || suite.scenarios[0].failing > 0) RC_ASSERT(has(terminal_text(suite), command + "\n"));
+  if (suite.scenarios[0].conclusion == ScenarioResult::Conclusion::kFailed)
+    RC_ASSERT(has(terminal_text(suite), command + "\n"));
+}
+
+RC_GTEST_PROP(SuiteLaws, a_scenario_fits_22_lines_and_a_pass_names_no_seed_phase_or_fault_id, ()) {
+  const SuiteResult suite = generated_suite(1);
+  const std::string text = render_suite({suite}, {});
+  RC_ASSERT(std::ranges::count(text, '\n') <= 22);
+  if (suite.scenarios[0].conclusion != ScenarioResult::Conclusion::kPassed || has(text, "as expected")) return;
+  for (const char* word : {"seed", "another phase", "Digest", "F1"}) RC_ASSERT(!has(text, word));
+}
+
+RC_GTEST_PROP(SuiteLaws, the_answer_in_json_is_what_the_terminal_says, ()) {
+  const SuiteResult suite = generated_suite(some_number(1, 3));
+  const std::vector<std::string> answer = doc::to_sentences(suite_answer({suite}).blocks);
+  const std::string text = terminal_text(suite);
+  RC_ASSERT(!answer.empty());
+  RC_ASSERT(has(text, answer.front()));
+  RC_ASSERT(has(to_json({suite}), answer.front()));
 }
 
 RC_GTEST_PROP(SuiteLaws, every_time_is_the_worst_of_all_runs, ()) {

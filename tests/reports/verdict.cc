@@ -113,7 +113,7 @@ TEST(Verdict, records_that_came_too_late_are_told_beside_it_and_fail_nothing) {
   expect_verdict({suite}, "passed", 0, ", but 2,400 of 60,000 records arrived too late for their windows");
   EXPECT_EQ(verdict_of({suite}).tone, "doubt") << "no green page";
   const std::string advice =
-      "In scenario `worker-dies`, seed 7, 2,400 of 60,000 records arrived after their windows had closed and are "
+      "In scenario `worker-dies`, 2,400 of 60,000 records arrived after their windows had closed and are "
       "missing from the "
       "results. Raise the sources' `out_of_order` by 7.96 s to include them, or accept them with `expect: {late: "
       "..2400}`.";

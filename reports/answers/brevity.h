@@ -1,0 +1,19 @@
+// How much the answer about one scenario leaves to --verbose and the page.
+#pragma once
+
+#include <cstdint>
+
+namespace wavetank::reports {
+
+/// Each level also leaves out all that the earlier ones do.
+enum class Brevity : uint8_t {
+  kNone,
+  kNoSeeds,       ///< no seed or phase, except those that a failure needs
+  kKeysOnly,      ///< not the scenario's summary, and of several assumptions only their keys
+  kPlainPass,     ///< a pass names the phases of the recovery without their causes
+  kFewFaults,     ///< the table has fewer rows, and the other checks that hold are not counted
+  kNoMargin,      ///< neither the margin nor the assumptions
+  kPlainFailure,  ///< a failure, too, names the phases without their causes
+};
+
+}  // namespace wavetank::reports
