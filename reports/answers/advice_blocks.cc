@@ -86,8 +86,7 @@ class RunAdvice {
     }
     if (episode != nullptr && episode->slowdown) return slowdown_explanation(*episode);
     const bool passed = scenario_.conclusion == harness::ScenarioResult::Conclusion::kPassed;
-    const std::string phases =
-        time_spent_clause(run_, brevity_ < (passed ? Brevity::kPlainPass : Brevity::kPlainFailure));
+    const std::string phases = time_spent_clause(run_, !passed || brevity_ < Brevity::kPlainPass);
     if (phases.empty() || episode == nullptr) return {};
     const bool ambiguous = scenario_.faults.size() > 1 && !episode->faults.empty();
     return fmt::format("{}the recovery {}spent {}.", trigger_clause(run_),
@@ -138,7 +137,8 @@ class RunAdvice {
       blocks.push_back(labelled_sentence("Remedy:", text));
       doc::append(blocks, remedy_setting_blocks(*best));
       // A failure can need several changes, such as one against losses and one against duplicates.
-      if (const auto others = ranges::count_if(tried_.remedies, harness::is_worth_advising) - 1; others > 0)
+      if (const auto others = ranges::count_if(tried_.remedies, harness::is_worth_advising) - 1;
+          others > 0 && brevity_ < Brevity::kNoMargin)
         blocks.push_back(doc::paragraph(fmt::format("--verbose lists {} more.", others), doc::kTerminal));
     }
     if (!tried_.remedies_tried) return blocks;

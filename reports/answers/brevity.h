@@ -8,12 +8,12 @@ namespace wavetank::reports {
 /// Each level also leaves out all that the earlier ones do.
 enum class Brevity : uint8_t {
   kNone,
-  kNoSeeds,       ///< no seed or phase, except those that a failure needs
-  kKeysOnly,      ///< not the scenario's summary, and of several assumptions only their keys
-  kPlainPass,     ///< a pass names the phases of the recovery without their causes
-  kFewFaults,     ///< the table has fewer rows, and the other checks that hold are not counted
-  kNoMargin,      ///< neither the margin nor the assumptions
-  kPlainFailure,  ///< a failure, too, names the phases without their causes
+  kNoSeeds,    ///< no seed or phase, except those that a failure needs
+  kKeysOnly,   ///< not the scenario's summary, and of several assumptions only their keys
+  kPlainPass,  ///< a pass names the phases of the recovery without their causes
+  kFewFaults,  ///< the table has fewer rows, and the other checks that hold are not counted
+  kNoMargin,   ///< not the margin, the assumptions or the number of further remedies
+  kNoTable,    ///< a sentence names the faults in place of their table
 };
 
 }  // namespace wavetank::reports

@@ -118,15 +118,17 @@ class ScenarioAnswer {
       const std::string text = doc::to_terminal(blocks, {.width = kReportColumns});
       const size_t lines = static_cast<size_t>(ranges::count(text, '\n')) + kVerdictLines;
       const size_t most = passed && brevity < Brevity::kPlainPass ? kLinesOfPass : kMostLines;
-      if (lines <= most || brevity == Brevity::kPlainFailure) return blocks;
+      if (lines <= most || brevity == Brevity::kNoTable) return blocks;
     }
   }
 
   doc::Blocks brief_blocks(Brevity brevity) const {
     const bool is_roomy = brevity < Brevity::kKeysOnly;
-    doc::Blocks blocks{doc::paragraph(simulation_sentence()),
-                       doc::paragraph(doc::prose(is_roomy ? scenario_.summary : "")),
-                       fault_chart(contents_, one_, brevity), set_apart(check_findings(one_, run_, brevity))};
+    doc::Blocks blocks{doc::paragraph(doc::prose(setting_sentence(scenario_)))};
+    if (brevity < Brevity::kNoTable)
+      blocks = {doc::paragraph(simulation_sentence()), doc::paragraph(doc::prose(is_roomy ? scenario_.summary : "")),
+                fault_chart(contents_, one_, brevity)};
+    blocks.push_back(set_apart(check_findings(one_, run_, brevity)));
     doc::Blocks ending = remarks();
     doc::append(ending, advice_blocks(suite_, one_, run_, options_, brevity));
     ending.push_back(doc::paragraph(caveat_count(suite_)));

@@ -504,7 +504,8 @@ expect: {{recovery_time: {{max: 1s}}}}
         for name, text in (("html", self.read("html")), ("step.md", self.read("step.md")), ("terminal", self.terminal)):
             plain = re.sub(r"\\(\W|_)", r"\1", html.unescape(re.sub("</?code>", "`", " ".join(text.split()))))
             for sentence in self.results["answer"]:
-                self.assertIn(sentence, plain, name)
+                # A section's title stands before its first sentence.
+                self.assertIn(re.sub("^(restarts|waits): ", "", sentence), plain, name)
 
     def test_a_quantile_of_too_few_recoveries_is_not_shown(self):
         self.assertIn("too few runs", self.read("html"))
