@@ -503,6 +503,7 @@ expect: {{recovery_time: {{max: 1s}}}}
         self.assertTrue(self.terminal.count("\nFAILED\n") == 1 and self.results["verdict"] == "failed", self.terminal)
         for name, text in (("html", self.read("html")), ("step.md", self.read("step.md")), ("terminal", self.terminal)):
             plain = re.sub(r"\\(\W|_)", r"\1", html.unescape(re.sub("</?code>", "`", " ".join(text.split()))))
+            plain = re.sub(r"Remedy \(\S+\):", "Remedy:", plain)  # only the terminal has the scenario's line
             for sentence in self.results["answer"]:
                 # A section's title stands before its first sentence.
                 self.assertIn(re.sub("^(restarts|waits): ", "", sentence), plain, name)

@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
 
+#include <algorithm>
 #include <optional>
 
 #include "harness/remedies.h"
@@ -183,7 +184,8 @@ TEST(JsonRoundTrip, a_newer_schema_and_an_impossible_shard_are_refused) {
 TEST(JsonRoundTrip, a_document_that_is_cut_short_says_where_it_ends) {
   const std::string json = to_json(suite_of_one_good_run());
   const std::string cut = json.substr(0, json.find("\"stopped_at_max_fail\""));
-  EXPECT_EQ(complaint_about(cut), "line 18, column 3: unexpected end of file");
+  EXPECT_EQ(complaint_about(cut),
+            "line " + std::to_string(std::ranges::count(cut, '\n') + 1) + ", column 3: unexpected end of file");
   for (size_t length = 1; length + 1 < json.size(); length += 7)
     EXPECT_NE(complaint_about(json.substr(0, length)), "") << length;
   EXPECT_EQ(complaint_about("{\n  \"schema\": ?"), "line 2, column 13: invalid JSON near '\"schema\": ?'");

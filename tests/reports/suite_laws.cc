@@ -137,8 +137,10 @@ RC_GTEST_PROP(SuiteLaws, the_headline_is_the_worst_of_all_runs_and_its_command_n
 RC_GTEST_PROP(SuiteLaws, a_scenario_fits_22_lines_and_a_pass_names_no_seed_phase_or_fault_id, ()) {
   const SuiteResult suite = generated_suite(1);
   const std::string text = render_suite({suite}, {});
+  RC_LOG() << text;
   RC_ASSERT(std::ranges::count(text, '\n') <= 22);
-  if (suite.scenarios[0].conclusion != ScenarioResult::Conclusion::kPassed || has(text, "as expected")) return;
+  const ScenarioResult& scenario = suite.scenarios[0];
+  if (scenario.conclusion != ScenarioResult::Conclusion::kPassed || !scenario.expected_violations.empty()) return;
   for (const char* word : {"seed", "another phase", "Digest", "F1"}) RC_ASSERT(!has(text, word));
 }
 
