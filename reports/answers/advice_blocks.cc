@@ -11,9 +11,11 @@
 #include "harness/time_limits.h"
 #include "reports/answers/run_blocks.h"
 #include "reports/answers/verdict_blocks.h"
+#include "reports/figures/fault_table.h"
 #include "reports/figures/recovery_parts.h"
 #include "reports/figures/worst_run.h"
 #include "reports/text/remedy_text.h"
+#include "reports/text/run_text.h"
 #include "reports/text/slowdown_text.h"
 #include "reports/text/words.h"
 
@@ -23,9 +25,10 @@ namespace {
 class RunAdvice {
  public:
   RunAdvice(const harness::SuiteResult& suite, const ScenarioFigures& one, const harness::RunResult& run,
-            const TerminalOptions& options)
+            const TerminalOptions& options, Brevity brevity)
       : suite_(suite),
         options_(options),
+        brevity_(brevity),
         one_(one),
         scenario_(*one.scenario),
         run_(run),
@@ -54,6 +57,17 @@ class RunAdvice {
     return nullptr;
   }
 
+  /// As the table of faults calls them.
+  std::vector<std::string> fault_names(const faults::Recovery& episode) const {
+    std::vector<std::string> names = episode.faults;
+    const FaultTable table = fault_table(one_);
+    if (brevity_ == Brevity::kNone || table.needs_ids) return names;
+    for (std::string& name : names)
+      if (const auto row = ranges::find(table.rows, written_fault_id(name), &FaultRow::id); row != table.rows.end())
+        name = row->description;
+    return names;
+  }
+
   /// The cause of the figure that is over its limit, or else the longest phases of the longest recovery.
   std::string time_explanation() const {
     const std::vector<std::string> violated = harness::violated_by(run_, scenario_.expected_violations);
@@ -71,11 +85,12 @@ class RunAdvice {
         return fmt::format("while the slowest result waited, {}.", run_.consumer->latency.cause);
     }
     if (episode != nullptr && episode->slowdown) return slowdown_explanation(*episode);
-    const std::string phases = time_spent_clause(run_);
+    const bool passed = scenario_.conclusion == harness::ScenarioResult::Conclusion::kPassed;
+    const std::string phases = time_spent_clause(run_, !passed || brevity_ < Brevity::kPlainPass);
     if (phases.empty() || episode == nullptr) return {};
     const bool ambiguous = scenario_.faults.size() > 1 && !episode->faults.empty();
     return fmt::format("{}the recovery {}spent {}.", trigger_clause(run_),
-                       ambiguous ? "from " + in_prose(episode->faults, 3) + " " : "", phases);
+                       ambiguous ? "from " + in_prose(fault_names(*episode), 3) + " " : "", phases);
   }
 
   doc::Blocks why() const {
@@ -83,7 +98,8 @@ class RunAdvice {
     std::string text = time_explanation();
     if (finding != nullptr) text = finding->witnesses.empty() ? "" : "for example, " + finding->witnesses.front() + ".";
     const bool explained = finding == nullptr && !text.empty();
-    if (!text.empty() && one_.all_runs().size() > 1) text.insert(0, fmt::format("with {}, ", run_label(one_, run_)));
+    if (!text.empty() && one_.all_runs().size() > 1 && brevity_ == Brevity::kNone)
+      text.insert(0, fmt::format("with {}, ", run_label(one_, run_)));
     doc::Blocks blocks{labelled_sentence(finding != nullptr ? "Evidence:" : "Why:", capitalized(text))};
     const harness::Remedy* const best = best_remedy(tried_);
     if (explained || tried_.remedies_tried || !needs_remedy(suite_, tried_) || best == nullptr) return blocks;
@@ -121,7 +137,8 @@ class RunAdvice {
       blocks.push_back(labelled_sentence("Remedy:", text));
       doc::append(blocks, remedy_setting_blocks(*best));
       // A failure can need several changes, such as one against losses and one against duplicates.
-      if (const auto others = ranges::count_if(tried_.remedies, harness::is_worth_advising) - 1; others > 0)
+      if (const auto others = ranges::count_if(tried_.remedies, harness::is_worth_advising) - 1;
+          others > 0 && brevity_ < Brevity::kNoMargin)
         blocks.push_back(doc::paragraph(fmt::format("--verbose lists {} more.", others), doc::kTerminal));
     }
     if (!tried_.remedies_tried) return blocks;
@@ -134,6 +151,7 @@ class RunAdvice {
 
   const harness::SuiteResult& suite_;
   const TerminalOptions& options_;
+  Brevity brevity_;
   const ScenarioFigures& one_;
   const harness::ScenarioResult& scenario_;
   const harness::RunResult& run_;
@@ -143,8 +161,18 @@ class RunAdvice {
 }  // namespace
 
 doc::Blocks advice_blocks(const harness::SuiteResult& suite, const ScenarioFigures& one, const harness::RunResult& run,
-                          const TerminalOptions& options) {
-  return RunAdvice(suite, one, run, options).blocks();
+                          const TerminalOptions& options, Brevity brevity) {
+  return RunAdvice(suite, one, run, options, brevity).blocks();
+}
+
+doc::Blocks short_advice_blocks(const harness::SuiteResult& suite, const ScenarioFigures& one) {
+  const harness::RunResult& tried = *worst_run(suite, one);
+  doc::Blocks blocks = sentence_blocks(
+      {time_spent_sentence(*headline_run(suite, one)), shows_remedy(suite, tried) ? remedy_answer(tried) : ""});
+  if (!one.scenario->usual_failure)
+    doc::append(blocks, only_in(doc::kVerbose,
+                                sentence_blocks({one.scenario->phases_tried, basis_note(one.scenario->subject)})));
+  return only_in(doc::kTerminal, blocks);
 }
 
 }  // namespace wavetank::reports

@@ -74,7 +74,7 @@ class Results(unittest.TestCase):
 
     def test_a_report_of_one_file_says_what_the_run_said(self):
         done = self.wavetank(0, "report", self.shard("whole"))
-        self.assertRegex(done.stdout, rf"^{SCENARIO}, seeds 1\.\.16: PASSED")
+        self.assertRegex(done.stdout, rf"^{SCENARIO}, 16 runs: PASSED")
         self.assertIn("PASSED", done.stdout)
         with open(self.shard("whole"), encoding="utf-8") as file:
             self.assertEqual(self.wavetank(0, "report", self.shard("whole"), "--format", "json").stdout, file.read())
@@ -446,7 +446,7 @@ expect: {{recovery_time: {{max: 1s}}}}
             self.assertEqual(self.expected(name)[:2], (self.SEEDS, self.SEEDS))
 
     def test_every_document_has_the_figures_of_the_runs(self):
-        cells = r"\| ✗ (\w+) \| (\d+) \| (\d+) \| ([^|]+) \| seed \d+ \| ([^|]+) \|"
+        cells = r"\| ✗ (\w+) \| (\d+) \| (\d+) \| ([^|]+) \| ([^|]+) \|"
         readers = {
             "json": lambda text: {s["name"]: (s["runs"], s["failing"], s["recovery"]["quantiles"][0]["value_ns"] / 1e9,
                                               s["recovery"]["max_ns"] / 1e9) for s in json.loads(text)["scenarios"]},
@@ -459,7 +459,7 @@ expect: {{recovery_time: {{max: 1s}}}}
         self.assertEqual({*readers, "perfetto"}, set(self.formats()), "a new document needs a reader here")
         for name, figures_of in readers.items():
             self.assert_figures(figures_of(self.read(name)), name)
-        row = r"(?m)^ *✗ (\w+) +(\d+) +(\d+)  +(.+?)  +seed \d+  +(.+?)  "
+        row = r"(?m)^ *✗ (\w+) +(\d+) +(\d+)  +(.+?)  +(.+?)  "
         for where, text, pattern in (("terminal", self.terminal, row), ("step.md", self.read("step.md"), cells)):
             self.assert_figures({name: figures for name, *figures in re.findall(pattern, text)}, where)
 
@@ -496,21 +496,17 @@ expect: {{recovery_time: {{max: 1s}}}}
         return {name: [float(figure[name]) for figure in figures] for name in figures[0]}
 
     def test_every_summary_says_the_same(self):
-        sentences = self.results["summary"]
-        self.assertRegex(" ".join(sentences), r"about [\d.]+ \w+ a year")
-        self.assertIn("The worst recovery (scenario `restarts`)", " ".join(sentences))
+        verdict, lead = self.results["summary"]
+        self.assertEqual(verdict, "Failed.")
+        self.assertRegex(lead, r"^(All|Of) \d+ scenarios")
+        self.assertEqual(self.results["answer"][0], lead)
         self.assertTrue(self.terminal.count("\nFAILED\n") == 1 and self.results["verdict"] == "failed", self.terminal)
-        with tempfile.NamedTemporaryFile("w", suffix=".json") as stored:
-            json.dump(self.results, stored)
-            stored.flush()
-            verbose = self.run_wavetank("report", stored.name, "--verbose").stdout
-        for name, text in (("html", self.read("html")), ("step.md", self.read("step.md")), ("terminal", verbose)):
-            text = " ".join(text.split())
-            # The terminal has the first one and the key figures in a table.
-            tabled = (sentences[0], "The worst recovery", "The longest output gap", "The worst end-to-end latency")
-            for sentence in (one for one in sentences if name != "terminal" or not one.startswith(tabled)):
-                plain = re.sub(r"\\(\W|_)", r"\1", html.unescape(re.sub("</?code>", "`", text)))
-                self.assertIn(sentence, plain, name)
+        for name, text in (("html", self.read("html")), ("step.md", self.read("step.md")), ("terminal", self.terminal)):
+            plain = re.sub(r"\\(\W|_)", r"\1", html.unescape(re.sub("</?code>", "`", " ".join(text.split()))))
+            plain = re.sub(r"Remedy \(\S+\):", "Remedy:", plain)  # only the terminal has the scenario's line
+            for sentence in self.results["answer"]:
+                # A section's title stands before its first sentence.
+                self.assertIn(re.sub("^(restarts|waits): ", "", sentence), plain, name)
 
     def test_a_quantile_of_too_few_recoveries_is_not_shown(self):
         self.assertIn("too few runs", self.read("html"))
