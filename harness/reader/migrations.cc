@@ -180,6 +180,7 @@ std::string in_first_spelling(std::string written, const Scenario& scenario) {
 }
 
 std::vector<Problem> changed_defaults(const Scenario& scenario) {
+  if (scenario.version == kNewestVersion) return {};
   const auto states = [&](std::string_view key) { return ranges::count(scenario.stated, key) != 0; };
   std::vector<Problem> notes;
   const auto note = [&](const std::string& change, std::string hint) {
@@ -190,7 +191,7 @@ std::vector<Problem> changed_defaults(const Scenario& scenario) {
     note(fmt::format("a file without `system` means `{}`, and not `{}`", alias->name, kind.name),
          fmt::format("add `system: {}` to confirm that, or `system: {}` for the earlier engine", alias->name,
                      kind.name));
-  if (kind.name == kApplicationSystem && scenario.version == 1)
+  if (kind.name == kApplicationSystem)
     note("`version: 1` runs in virtual time too, and gets none of this machine's variables and sockets",
          "write `version: 2` to confirm that, and add `time: wall`, `inherit_env` or `host_sockets` as needed");
   for (const EarlierDefault& earlier : kEarlierDefaults)
@@ -198,14 +199,10 @@ std::vector<Problem> changed_defaults(const Scenario& scenario) {
         is_affected(scenario, earlier))
       note(std::string(earlier.change),
            fmt::format("set `{}` to confirm that; it was `{}`", earlier.key, earlier.value));
-  if (states("assume") || scenario.production_defaults.empty()) return notes;
-  if (scenario.version == 1)
+  if (!states("assume") && !scenario.production_defaults.empty())
     note(fmt::format("`version: 1` gets the defaults of production too: {}",
                      fmt::join(scenario.production_defaults, ", ")),
          "write `version: 2` to confirm that, or add `assume: idle` for the earlier idle cluster");
-  else if (states_operator_cost(scenario.stated) && has_production_default(scenario, "job.busy"))
-    note("the operators without a `cost` keep their share of the assumed load",
-         "add `assume: production` to confirm that, or give each operator its `cost`");
   return notes;
 }
 

@@ -24,7 +24,7 @@ std::vector<Problem> remove_retired_keys(Node& root, SectionReader& reader);
 /// after this text.
 std::string in_first_spelling(std::string written, const Scenario& scenario);
 
-/// A note for each default that a user's file relies on, and that was different in release 0.6.
+/// For a file of an earlier format: a note for each default that it relies on, and that was different in release 0.6.
 std::vector<Problem> changed_defaults(const Scenario& scenario);
 
 }  // namespace wavetank::harness

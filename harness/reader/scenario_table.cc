@@ -156,9 +156,7 @@ const OptionTable& reproduces_options() {
 
 std::vector<Option> header_options(const SystemKind& kind) {
   return {
-      option("version", &Scenario::version,
-             "Version of the scenario format. Write 2; a file of version 1 is read in the same way.")
-          .must_be_given(),
+      option("version", &Scenario::version, "Version of the scenario format. Write 2.").must_be_given(),
       extends_option(),
       option("name", &Scenario::name, "The scenario's name: lowercase letters, digits and hyphens.").must_be_given(),
       option("summary", &Scenario::summary, "One sentence that describes the scenario."),

@@ -71,7 +71,11 @@ class Defaults(JobCase):
         digest = self.digest()
         self.write("system: flink\n", "")
         self.assertEqual(self.digest(), digest)
-        self.assertIn("without `system` means `flink`", self.output(PASSED, "validate", "job.yaml"))
+
+    def test_only_a_file_of_the_earlier_format_is_told_of_changed_defaults(self):
+        self.write("system: flink\n", "")
+        self.assertNotIn("since 0.7", self.output(PASSED, "validate", "job.yaml"))
+        self.assertIn("without `system` means `flink`", self.output(PASSED, "validate", "job.yaml", "--set=version=1"))
 
     def test_the_cost_of_one_operator_leaves_the_others_their_load(self):
         def recovery(cost):
