@@ -36,7 +36,7 @@ job:
 workload: {rate: 2k/s, keys: {count: 500}, duration: 30s}
 replicas: {copies: 2}
 faults:
-  - {at: 12s, power_off: worker-2, restart_after: 8s}
+  - {at: 12s, power_off: worker-2, for: 8s}
 expect:
   output_gap: 2s
   late: 0    # a window may drop no record as late

@@ -32,7 +32,7 @@ celery:
   confirm_publish: true        # false loses tasks when the broker fails
   task: {duration: 200ms, idempotency_key: true}
 faults:
-  - {at: 3s, kill: worker-1, restart_after: 2s}
+  - {at: 3s, crash: worker-1, for: 2s}
   - {at: 7s, kill_child: worker-2}
 )";
 

@@ -44,7 +44,7 @@ cluster:
 
 job:
   # state: 200GB    # the size of a full checkpoint
-  # busy: 40%       # of the busiest task; this is the default
+  # busy: 40%       # the load of the busiest task; this is the default
   sources:
     orders: {partitions: 4, out_of_order: 500ms}    # the watermark lags event time by 500 ms
   operators:
@@ -57,19 +57,21 @@ job:
 workload: {rate: 200/s, keys: {count: 500}, duration: 2min, out_of_order: 400ms}
 
 engine:
-  checkpoint: {interval: 10s}
+  checkpoint: {interval: 10s}    # execution.checkpointing.interval
+  # heartbeat: {timeout: 50s}    # heartbeat.timeout; this is the default
 
-# `wavetank explain faults` lists every kind of fault.
+# The common faults are crash, power_off, pause, partition, delay, resend, surge and deploy.
+# `wavetank explain faults` describes them.
 faults:
-  # `phase: any`: seed 1 takes the worst moment of the next checkpoint cycle, and ten seeds cover it.
-  - {id: crash, at: 12s, phase: any, kill: worker-2, restart_after: 3s}
-  # - {id: isolate, at: 80s, partition: [worker-1, rest], for: 4s}
+  # `phase: any` tries different moments of the checkpoint cycle, beginning with the worst.
+  - {at: 12s, phase: any, crash: worker-2, for: 3s}    # it restarts after 3 s
+  # - {at: 80s, partition: worker-1, for: 4s}
 
-# Every run also checks the built-in invariants (`wavetank list --invariants`).
 expect:
-  guarantee: exactly_once
-  late: 0                      # a window may drop no record as late
-  recovery_time: {max: 90s}    # from the fault until the job has caught up
+  exactly_once: true    # no record is lost or duplicated
+  late: 0               # a window may drop no record as late
+  recovery_time: 90s    # from the fault until the job has caught up
+  # output_gap: 2min    # the longest time without new output
 )";
 
 std::vector<InvariantName> barrier_invariant_names() {

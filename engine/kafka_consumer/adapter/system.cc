@@ -44,10 +44,10 @@ consumer:
   max_poll_records: 500
   session_timeout: 10s
 faults:
-  # `phase: any`: seed 1 takes the worst moment of the next commit cycle, and ten seeds cover it.
-  - {at: 12s, phase: any, kill: worker-2}
+  # `phase: any` tries different moments of the commit cycle, beginning with the worst.
+  - {at: 12s, phase: any, crash: worker-2}
 expect:
-  guarantee: at_least_once  # exactly_once also rejects duplicates
+  at_least_once: true  # exactly_once also rejects duplicates
 )";
 
 /// How many members of the busiest worker have a partition. If some stay idle, their random ids decide which, so this

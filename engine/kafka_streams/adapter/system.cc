@@ -50,8 +50,8 @@ streams:
   commit_interval: 1s
   session_timeout: 10s
 faults:
-  # `phase: any`: seed 1 takes the worst moment of the next commit cycle, and ten seeds cover it.
-  - {at: 12s, phase: any, kill: worker-2}
+  # `phase: any` tries different moments of the commit cycle, beginning with the worst.
+  - {at: 12s, phase: any, crash: worker-2}
 expect:
   late: 0    # a window may drop no record as late
 )";

@@ -19,8 +19,8 @@ cluster: {brokers: {count: 3}, bookies: {count: 3}}
 pulsar: {ensemble_size: 2, write_quorum: 2, ack_quorum: 2}
 workload: {rate: 100/s, duration: 20s}
 faults:
-  - {at: 8s, kill: owner-of(topic/0), restart_after: 5s}
-expect: {guarantee: at_least_once}
+  - {at: 8s, crash: owner-of(topic/0), for: 5s}
+expect: {at_least_once: true}
 )";
 
 class Pulsar final : public System,

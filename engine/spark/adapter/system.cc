@@ -44,8 +44,8 @@ workload: {rate: 1k/s, keys: {count: 100}, duration: 30s, out_of_order: 400ms}
 spark:
   trigger: 2s
 faults:
-  # `phase: any`: seed 1 takes the worst moment of the next batch cycle, and ten seeds cover it.
-  - {at: 12s, phase: any, kill: worker-2, restart_after: 3s}
+  # `phase: any` tries different moments of the batch cycle, beginning with the worst.
+  - {at: 12s, phase: any, crash: worker-2, for: 3s}
 expect:
   late: 0    # a window may drop no record as late
 )";

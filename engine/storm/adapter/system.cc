@@ -38,7 +38,7 @@ workload: {rate: 500/s, duration: 60s}
 storm:
   message_timeout: 10s
 faults:
-  - {at: 12s, kill: worker-2, restart_after: 3s}
+  - {at: 12s, crash: worker-2, for: 3s}
 expect:
   late: 0    # a window may drop no record as late
 )";
