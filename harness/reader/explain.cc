@@ -57,8 +57,9 @@ std::string explain_field(const Field& field, const std::vector<Field>& all, con
   if (field.type != OptionType::kSection) text += fmt::format("  Value: {}\n", type_words(field));
   if (field.required)
     text += "  Required.\n";
-  else if (!field.default_text.empty())
-    text += fmt::format("  Default: {}\n", field.default_text);
+  else if (!field.usual_default.empty())
+    text += fmt::format("  Default: {}\n", field.usual_default);
+  if (!field.other_defaults.empty()) text += fmt::format(" {}\n", field.other_defaults);
   if (field.assumed)
     text += "  It stands for your load or machines. Unless you set it, results name it as an assumption.\n";
   std::vector<Field> keys = keys_below(field, all);

@@ -10,12 +10,14 @@
 #include "base/ranges.h"
 #include "faults/plan.h"
 #include "harness/reader/adviser.h"
+#include "harness/reader/defaults.h"
 #include "harness/reader/failure_limits.h"
 #include "harness/reader/scenario_table.h"
 #include "harness/reader/short_faults.h"
 #include "harness/reader/short_forms.h"
 #include "harness/reader/syntax_extension.h"
 #include "harness/reader/system_alias.h"
+#include "harness/remedies.h"
 
 namespace wavetank::harness {
 
@@ -38,6 +40,7 @@ void FieldList::add_option(const Option& option, const std::string& path, void* 
   }
   if (field.default_text == std::to_string(INT64_MIN) || field.default_text == std::to_string(INT64_MAX))
     field.default_text = "no limit";
+  field.usual_default = field.default_text;
   fields_.push_back(std::move(field));
 }
 
@@ -84,7 +87,7 @@ void FieldList::add_faults() {
   }
   for (const KindAlias& alias : kKindAliases)
     add(fmt::format("faults[].{}", alias.name), OptionType::kSection,
-        fmt::format("Another name for `{}`.", alias.kind));
+        fmt::format("{} Another name for `{}`.", faults::find_fault_kind(alias.kind)->summary, alias.kind));
 }
 
 namespace {
@@ -99,7 +102,15 @@ void add_to_its_section(Field field, std::string_view system, std::vector<Field>
   all.insert(last == all.rend() ? all.end() : last.base(), std::move(field));
 }
 
-/// The keys of `kind`. Where its alias has another default, the summary says so.
+/// Makes `value` the usual default. The former one remains that of a file with this value of `key`.
+void replace_usual_default(Field& field, std::string_view value, std::string_view key, std::string_view exception) {
+  if (value != field.usual_default && !field.usual_default.empty())
+    field.other_defaults.insert(
+        0, fmt::format(" With `{}: {}`, the default is `{}`.", key, exception, field.usual_default));
+  field.usual_default = value;
+}
+
+/// The keys of `kind`, whose usual defaults are those of its alias.
 std::vector<Field> fields_with_alias(const SystemKind& kind) {
   std::vector<Field> fields = FieldList(kind).take();
   const std::optional<SystemAlias> alias = alias_of(kind);
@@ -113,10 +124,20 @@ std::vector<Field> fields_with_alias(const SystemKind& kind) {
     Field& field = fields[i];
     const std::string_view value = field.path == alias->key ? alias->value : of_alias[i].default_text;
     if (field.path == "system" && alias->name == kDefaultSystem)
-      field.default_text = alias->name;
-    else if (value != field.default_text)
-      field.summary += fmt::format(" With `system: {}`, the default is `{}`.", alias->name, value);
+      field.usual_default = field.default_text = alias->name;
+    else
+      replace_usual_default(field, value, "system", kind.name);
   }
+  return fields;
+}
+
+/// The same with the defaults of production that a job gets if it states nothing.
+std::vector<Field> fields_in_production(const Scenario& scenario) {
+  std::vector<Field> fields = fields_with_alias(scenario.system.kind());
+  Node root = parse_document("", "version: 2\njob: {}\n").root;
+  for (const std::string& setting : add_production_defaults(root, scenario))
+    if (const auto field = ranges::find(fields, key_of_setting(setting), &Field::path); field != fields.end())
+      replace_usual_default(*field, setting.substr(field->path.size() + 1), "assume", kIdle);
   return fields;
 }
 
@@ -130,7 +151,7 @@ std::vector<Field> all_fields(std::span<const SystemKind> systems) {
     const ShortForms& short_forms = short_forms_of(scenario);
     const std::vector<std::string_view> assumed =
         kind.adviser != nullptr ? kind.adviser->assumed_keys(kind) : std::vector<std::string_view>();
-    for (Field& field : fields_with_alias(kind)) {
+    for (Field& field : fields_in_production(scenario)) {
       field.assumed = ranges::count(assumed, field.path) != 0;
       if (const std::string sentence = short_forms.describe(field.path); !sentence.empty())
         field.summary += " " + sentence;
@@ -141,9 +162,12 @@ std::vector<Field> all_fields(std::span<const SystemKind> systems) {
       } else if (same == all.end()) {
         add_to_its_section(std::move(field), kind.name, all);
       } else if (field.path == "system") {
-        same->choices.insert(same->choices.end(), field.choices.begin(), field.choices.end());
+        same->choices = system_names(systems);
       } else if (same->summary.find(field.summary) == std::string::npos && field.type != OptionType::kSection) {
         same->summary += fmt::format(" For {}: {}", kind.name, field.summary);
+        if (!field.usual_default.empty() && field.usual_default != same->usual_default)
+          same->other_defaults +=
+              fmt::format(" With `system: {}`, the default is `{}`.", kind.name, field.usual_default);
       }
     }
   }

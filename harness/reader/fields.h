@@ -33,11 +33,14 @@ struct Field {
   std::string path;  ///< "engine.checkpoint.interval", "faults[].kill.nodes"
   OptionType type = OptionType::kText;
   std::string summary;
-  std::string default_text;  ///< "" if there is none
+  std::string default_text;  ///< in the option table; "" if there is none
   bool required = false;
   std::vector<std::string> choices;
   bool assumed = false;  ///< it stands for the user's load or machines, so its default is an assumption
   SecretForm secrets = SecretForm::kUnstated;
+  /// What a user's file gets. In all_fields(), a system's alias and the defaults of production replace `default_text`.
+  std::string usual_default = {};
+  std::string other_defaults = {};  ///< a sentence on each exception from `usual_default`, each after a space
 };
 /// Every key that one of `systems` has, sections before what is in them.
 std::vector<Field> all_fields(std::span<const SystemKind> systems);

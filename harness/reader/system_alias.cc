@@ -26,10 +26,13 @@ std::optional<SystemAlias> alias_of(const SystemKind& kind) {
 
 std::vector<std::string> system_names(std::span<const SystemKind> systems) {
   std::vector<std::string> all;
+  std::vector<std::string> last;
   for (const SystemKind& kind : systems) {
-    all.emplace_back(kind.name);
-    if (const std::optional<SystemAlias> alias = alias_of(kind)) all.emplace_back(alias->name);
+    const std::optional<SystemAlias> alias = alias_of(kind);
+    all.emplace_back(alias ? alias->name : kind.name);
+    if (alias) last.emplace_back(kind.name);
   }
+  all.append_range(last);
   return all;
 }
 
@@ -71,8 +74,8 @@ std::string explain_system(std::span<const SystemKind> systems, std::string_view
   if (kind == nullptr) return {};
   std::string text = fmt::format("system: {}\n", name);
   if (const std::optional<SystemAlias> alias = alias_of(*kind); alias && alias->name == name)
-    text += fmt::format("  The system `{}`, in which `{}` defaults to `{}` and cannot be `{}`.\n", kind->name,
-                        alias->key, alias->value, alias->incompatible);
+    text += fmt::format("  {}\n  `{}` defaults to `{}`, and only the system `{}` accepts `{}`.\n", alias->summary,
+                        alias->key, alias->value, kind->name, alias->incompatible);
   else if (!kind->summary.empty())
     text += fmt::format("  {}\n", kind->summary);
   return text + fmt::format("  `wavetank init{}` writes a starter scenario.\n",

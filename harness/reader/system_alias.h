@@ -17,6 +17,7 @@ namespace wavetank::harness {
 /// Only the reader resolves an alias: a Scenario and its results have the system's own name.
 struct SystemAlias {
   std::string_view name;
+  std::string_view summary;       ///< one sentence
   std::string_view key;           ///< dotted
   std::string_view value;         ///< the default of `key` under this name
   std::string_view incompatible;  ///< the value of `key` that contradicts this name
@@ -32,7 +33,7 @@ class AliasExtension {
 
 std::optional<SystemAlias> alias_of(const SystemKind& kind);
 
-/// Every value that `system` accepts. An alias follows the name of its system.
+/// Every value that `system` accepts. An alias takes the place of its system's own name, which comes last.
 std::vector<std::string> system_names(std::span<const SystemKind> systems);
 
 /// The system with this name or alias; null if there is none.

@@ -80,11 +80,18 @@ class Alias(Case):
 
     def test_the_alias_is_explained_suggested_and_in_the_schema(self):
         self.assertIn("`engine.profile` defaults to `flink-2`", self.wavetank("explain flink"))
-        self.assertIn("one of barrier, flink, kafka-streams", self.wavetank("explain system"))
+        self.assertRegex(self.wavetank("explain system"), r"one of flink, kafka-streams, .*, barrier\n")
         self.write(JOB.replace("barrier", "flnk"))
         self.assertIn("did you mean 'flink'?", self.wavetank("validate job.yaml", 2))
         schema = json.loads(self.wavetank("schema"))
-        self.assertEqual(schema["anyOf"][0]["properties"]["system"]["allOf"][0]["enum"], ["barrier", "flink"])
+        self.assertEqual(schema["anyOf"][0]["properties"]["system"]["allOf"][0]["enum"], ["flink", "barrier"])
+
+    def test_a_key_has_the_default_that_a_file_of_flink_gets(self):
+        self.assertIn("  Default: 50s\n  With `system: barrier`, the default is `5s`.\n",
+                      self.wavetank("explain engine.heartbeat.timeout"))
+        self.assertIn("  Default: 15min\n  With `assume: idle`, the default is `1h`.",
+                      self.wavetank("explain engine.transaction_timeout"))
+        self.assertIn("  Default: 40%\n", self.wavetank("explain job.busy"))
 
 
 class CommonKeys(Case):

@@ -152,6 +152,7 @@ SearchHints BarrierSystem::hints() const { return {.timeout = engine.heartbeat.t
 
 harness::SystemAlias BarrierSystem::alias() const {
   return {.name = system_traits().alias,
+          .summary = "A model of Apache Flink, with its defaults, failure behaviour and measured start-up times.",
           .key = "engine.profile",
           .value = "flink-2",
           .incompatible = "wavetank",

@@ -72,8 +72,8 @@ const OptionTable& machines_options() {
                  "are fewer than this. With 0, a write waits for the fastest majority; with `kafka`, 0 means 1."),
           option("replication", &MachinesSpec::replication,
                  "How brokers replicate. `raft`: each partition elects its own leader. `kafka`: a controller chooses "
-                 "leaders from the in-sync replicas, as in Kafka. Every system but the barrier engine defaults to "
-                 "`kafka`.")
+                 "leaders from the in-sync replicas, as in Kafka. With `assume: idle`, every system but `flink` and "
+                 "`barrier` keeps `kafka`.")
               .one_of({"raft", "kafka"}),
           option("controllers", &MachinesSpec::controllers,
                  "Number of Kafka controllers, for `replication: kafka`: 1, 3 or 5."),
@@ -83,7 +83,7 @@ const OptionTable& machines_options() {
           section("store_disk", &MachinesSpec::store_disk, store_disk_options(),
                   "Disk bandwidth of the snapshot stores, if it differs from `cluster.disk`."),
           section("object_store", &MachinesSpec::object_store, object_store_options(),
-                  "Makes the checkpoint storage scale with its clients, like S3. For the barrier engine and Spark."),
+                  "Makes the checkpoint storage scale with its clients, like S3. For `flink`, `spark` and `barrier`."),
       });
   return table;
 }

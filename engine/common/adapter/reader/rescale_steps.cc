@@ -35,7 +35,7 @@ const OptionTable& rescale_key_options() {
       "a scenario",
       {harness::collection("rescale",
                            "A list of steps, each of which stops the job with a savepoint and restarts it at "
-                           "another parallelism. Only for the barrier engine.")});
+                           "another parallelism. Only for `flink` and `barrier`.")});
   return table;
 }
 
