@@ -186,12 +186,11 @@ void describe_explain(CLI::App& explain, Parser& parser) {
   explain.footer(
       "Examples:\n"
       "  wavetank explain\n"
+      "  wavetank explain faults\n"
       "  wavetank explain engine.checkpoint.interval\n"
-      "  wavetank explain interval\n"
-      "  wavetank explain --baseline\n"
-      "  wavetank explain checkpoint.completed\n"
-      "  wavetank explain consistent-cut\n"
-      "  wavetank explain vacuous");
+      "  wavetank explain heartbeat.timeout\n"
+      "  wavetank explain exactly-once\n"
+      "  wavetank explain --baseline");
 }
 
 void describe_diff(CLI::App& diff, Parser& parser) {
@@ -229,7 +228,9 @@ void describe_events(CLI::App& events, Parser& parser) {
 
 void describe_schema(CLI::App& schema, Parser& parser) {
   when_chosen(schema, [&parser] { parser.invocation.run = show_schema; });
-  schema.footer("Examples:\n  wavetank schema > scenario.schema.json");
+  schema.footer(
+      "An editor uses it for a file that begins with `# yaml-language-server: $schema=FILE`.\n\n"
+      "Examples:\n  wavetank schema > scenario.schema.json");
 }
 
 /// Adds the program's own commands that follow `previous`.

@@ -13,27 +13,40 @@
 namespace wavetank::registry {
 namespace {
 
-/// The keys that most users need, in the order in which `explain` and the reference list them.
+/// The keys of docs/model/scenarios.md, in the order in which `explain`, the schema and the reference lead with them.
 constexpr std::string_view kCommonKeys[] = {
-    // The scenario and its cluster
-    "version", "name", "system", "assume", "extends", "settings_from", "scale", "cluster.workers.count",
-    "cluster.workers.slots", "cluster.brokers",
-    // The job and its input
-    "job.sources.NAME.partitions", "job.sources.NAME.out_of_order", "job.operators.NAME.from",
-    "job.operators.NAME.parallelism", "job.operators.NAME.window.tumbling", "job.sinks.NAME.from",
-    "job.sinks.NAME.mode", "job.state", "job.busy", "workload.rate", "workload.duration", "workload.record_size",
-    "workload.keys.count", "workload.file",
-    // Faults and expectations
-    "faults[].at", "faults[].phase", "faults[].on", "faults[].for", "faults[].restart_after", "faults[].kill",
-    "faults[].power_off", "faults[].pause", "faults[].partition", "faults[].rolling_deploy", "failures.mtbf",
-    "expect.guarantee", "expect.recovery_time.max", "expect.latency.p99", "expect.output_gap", "expect.accept",
-    // The settings of each system that most affect its guarantee and its recovery
-    "engine.profile", "engine.checkpoint.interval", "engine.checkpoint.timeout", "engine.checkpoint.incremental",
-    "engine.heartbeat.timeout", "engine.restart.strategy", "engine.startup.process", "engine.transaction_timeout",
-    "streams.processing_guarantee", "streams.commit_interval", "streams.standbys", "streams.session_timeout",
-    "consumer.client", "consumer.commit", "consumer.session_timeout", "consumer.max_poll_interval", "spark.trigger",
-    "spark.max_offsets_per_trigger", "storm.message_timeout", "celery.acks_late", "celery.task.duration",
-    "celery.broker.transport"};
+    // The top level
+    "version", "name", "system", "extends", "flink_version", "flink_high_availability", "flink_state_backend",
+    "settings_from",
+    // The input
+    "workload.rate", "workload.duration", "workload.record_size", "workload.keys.count", "workload.keys.skew",
+    "workload.out_of_order", "workload.columns", "workload.file", "workload.key", "workload.time", "workload.value",
+    // The job
+    "job.state", "job.busy", "job.sources.NAME.partitions", "job.sources.NAME.parallelism",
+    "job.sources.NAME.out_of_order", "job.sources.NAME.idle_timeout", "job.operators.NAME.from",
+    "job.operators.NAME.filter", "job.operators.NAME.compute", "job.operators.NAME.key_by", "job.operators.NAME.window",
+    "job.operators.NAME.sliding_window", "job.operators.NAME.session_window", "job.operators.NAME.running_aggregate",
+    "job.operators.NAME.deduplicate", "job.operators.NAME.interval_join", "job.operators.NAME.lookup",
+    "job.sinks.NAME.from", "job.sinks.NAME.mode", "job.sinks.NAME.connector",
+    // The cluster
+    "cluster.workers.count", "cluster.workers.slots", "cluster.workers.cores", "cluster.coordinators",
+    "cluster.brokers", "cluster.replicas", "cluster.object_store.per_client",
+    // Flink's settings
+    "engine.checkpoint.interval", "engine.checkpoint.timeout", "engine.checkpoint.incremental", "engine.protocol",
+    "engine.heartbeat.timeout", "engine.restart.strategy", "engine.restart.attempts", "engine.transaction_timeout",
+    "engine.kubernetes.mode", "engine.kubernetes.upgrade_mode", "engine.kubernetes.pod_start",
+    // Faults
+    "faults[].at", "faults[].every", "faults[].for", "faults[].phase", "faults[].crash", "faults[].power_off",
+    "faults[].pause", "faults[].partition", "faults[].delay", "faults[].resend", "faults[].surge", "faults[].deploy",
+    // Expectations
+    "expect.exactly_once", "expect.at_least_once", "expect.at_most_once", "expect.guarantee", "expect.recovery_time",
+    "expect.output_gap", "expect.latency", "expect.late", "expect.converge_within",
+    // The settings of the other systems
+    "streams.processing_guarantee", "streams.commit_interval", "streams.session_timeout", "streams.standbys",
+    "consumer.client", "consumer.commit", "consumer.session_timeout", "consumer.startup", "spark.trigger",
+    "storm.acking", "storm.message_timeout", "storm.worker.startup", "celery.acks_late", "celery.reject_on_worker_lost",
+    "celery.confirm_publish", "celery.task.duration", "celery.task.idempotency_key", "pulsar.ensemble_size",
+    "pulsar.write_quorum", "pulsar.ack_quorum", "client.session_timeout", "client.fencing"};
 
 std::vector<adapter::OwnedSection> stream_sections() {
   std::vector<adapter::OwnedSection> sections;

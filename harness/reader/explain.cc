@@ -32,24 +32,43 @@ std::vector<Field> keys_below(const Field& field, std::vector<Field> keys) {
   return keys;
 }
 
-/// Moves the common keys, and the sections that contain one, to the front. Returns their number.
+/// Moves the common keys, and the sections that contain one, to the front and into their order. Returns their number.
 size_t put_common_first(std::vector<Field>& keys, const std::vector<Field>& common) {
-  const auto others = std::stable_partition(keys.begin(), keys.end(), [&](const Field& key) {
-    return ranges::any_of(common, [&](const Field& each) {
+  const auto place = [&](const Field& key) {
+    return ranges::find_if(common, [&](const Field& each) {
       return each.path == key.path || each.path.starts_with(key.path + ".") || each.path.starts_with(key.path + "[");
     });
-  });
-  return static_cast<size_t>(others - keys.begin());
+  };
+  ranges::stable_sort(keys, {}, place);
+  return static_cast<size_t>(ranges::count(keys, true, [&](const Field& key) { return place(key) != common.end(); }));
 }
 
-/// What `explain` prints without a key: the first sentence of each summary.
-std::string common_key_list(const std::vector<Field>& common) {
+/// The first sentence of the summary, or the choices if that sentence describes only one of them.
+std::string brief_summary(const Field& field) {
+  if (!field.choices.empty() && field.summary.starts_with('`'))
+    return fmt::format("One of {}.", fmt::join(field.choices, ", "));
+  const size_t end = field.summary.find(". ");
+  return field.summary.substr(0, end == std::string::npos ? end : end + 1);
+}
+
+/// What `explain` prints without a key: the common keys of the first system, and the sections of the others.
+std::string common_key_list(std::span<const SystemKind> systems, const std::vector<Field>& common) {
+  const std::vector<Field> own = all_fields(systems.first(1));
   std::string text = "Common keys\n";
+  std::string previous;
+  std::vector<std::string> other_sections;
   for (const Field& field : common) {
-    const size_t end = field.summary.find(". ");
-    text += fmt::format("  - {}: {}\n", field.path, field.summary.substr(0, end == std::string::npos ? end : end + 1));
+    const std::string section = field.path.contains('.') ? field.path.substr(0, field.path.find('.')) : "";
+    if (ranges::contains(own, field.path, &Field::path))
+      text += fmt::format("{}  - {}: {}\n", section == previous ? "" : "\n", field.path, brief_summary(field));
+    else if (section != previous)
+      other_sections.push_back(section);
+    previous = section;
   }
-  return text + "\n`wavetank explain KEY` describes one key, or lists all keys of a section such as `engine`.\n";
+  return text + fmt::format(
+                    "\nThe other systems have a section of their own: {}.\n"
+                    "`wavetank explain KEY` describes one key, or lists all keys of a section such as `engine`.\n",
+                    fmt::join(other_sections, ", "));
 }
 
 std::string explain_field(const Field& field, const std::vector<Field>& all, const std::vector<Field>& common) {
@@ -67,7 +86,8 @@ std::string explain_field(const Field& field, const std::vector<Field>& all, con
   const bool mixed = first_other != 0 && first_other != keys.size();
   for (size_t i = 0; i < keys.size(); ++i) {
     if (mixed && (i == 0 || i == first_other)) text += i == 0 ? "  Common keys:\n" : "  Other keys:\n";
-    text += fmt::format("  - {}: {}\n", keys[i].path.substr(keys[i].path.rfind('.') + 1), keys[i].summary);
+    text += fmt::format("  - {}: {}\n", keys[i].path.substr(keys[i].path.rfind('.') + 1),
+                        mixed && i >= first_other ? brief_summary(keys[i]) : keys[i].summary);
   }
   return text;
 }
@@ -87,18 +107,19 @@ std::vector<Field> common_fields(std::span<const SystemKind> systems, const std:
   return common;
 }
 
-Result<std::string> explain(std::span<const SystemKind> systems, std::string_view key) {
+Result<std::string> explain(std::span<const SystemKind> systems, std::string_view key, KeyMatch match) {
   std::string text;
   std::vector<std::string> known;
   const std::vector<Field> fields = all_fields(systems);
   const std::vector<Field> common = common_fields(systems, fields);
-  if (key.empty() && !common.empty()) return common_key_list(common);
+  if (key.empty() && !common.empty()) return common_key_list(systems, common);
   // `cluster.brokers` may be a map of keys that are listed beside it.
   constexpr std::string_view kBrokers = "cluster.brokers.";
   const std::string beside = key.starts_with(kBrokers) ? fmt::format("cluster.{}", key.substr(kBrokers.size())) : "";
   std::vector<Field> matches;
   for (const Field& field : fields) {
-    if (names(key, field.path) || field.path == beside) matches.push_back(field);
+    if (match == KeyMatch::kWhole ? field.path == key : names(key, field.path) || field.path == beside)
+      matches.push_back(field);
     known.push_back(field.path);
     known.push_back(field.path.substr(field.path.rfind('.') + 1));
   }

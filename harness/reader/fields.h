@@ -1,6 +1,7 @@
 // Fields: the tables of all keys of a scenario. Reading, checking, --set, schema and documents are driven by them.
 #pragma once
 
+#include <cstdint>
 #include <span>
 #include <string>
 #include <string_view>
@@ -52,8 +53,10 @@ std::string type_words(const Field& field);
 /// The keys that most users need, in the adviser's order. A user's program has none.
 std::vector<Field> common_fields(std::span<const SystemKind> systems, const std::vector<Field>& all);
 
-/// What `wavetank explain KEY` prints; fails with a suggestion when no key ends in `key`.
-Result<std::string> explain(std::span<const SystemKind> systems, std::string_view key);
+enum class KeyMatch : uint8_t { kLastParts, kWhole };
+/// What `wavetank explain KEY` prints; fails with a suggestion when no key matches `key`.
+Result<std::string> explain(std::span<const SystemKind> systems, std::string_view key,
+                            KeyMatch match = KeyMatch::kLastParts);
 /// JSON Schema, draft 7, of a scenario file.
 std::string json_schema(std::span<const SystemKind> systems);
 

@@ -1,9 +1,13 @@
 // The JSON Schema (draft 7) of a scenario file, for editors, from the same tables that read it.
+#include <fmt/format.h>
+
+#include <algorithm>
 #include <map>
 #include <utility>
 
 #include "base/ranges.h"
 #include "faults/plan.h"
+#include "harness/reader/adviser.h"
 #include "harness/reader/failure_limits.h"
 #include "harness/reader/fields.h"
 #include "harness/reader/map_schema.h"
@@ -26,7 +30,8 @@ SchemaJson fault_schema() {
   map.properties["after"] = text_or(fault_trigger_options());
   map.properties["anchor"] = text_or(event_trigger_options());
   map.properties["until"] = text_or(event_trigger_options());
-  map.properties["for"] = map.properties["restart_after"] = type_schema(*time_trigger_options().find("at"));
+  map.properties["for"] = map.properties["restart_after"] = schema::described(
+      type_schema(*time_trigger_options().find("at")), "Duration of the fault, or the time until its node restarts.");
   SchemaJson one_kind = SchemaJson::array();
   for (const faults::FaultKind& kind : faults::all_fault_kinds()) {
     SchemaJson settings =
@@ -90,7 +95,33 @@ void allow_inheritance(SchemaJson& scenario) {
   scenario["required"] = SchemaJson::array({"name"});
 }
 
-SchemaJson system_schema(const SystemKind& kind) {
+/// Editors sort the keys of a map by name, but snippets by their `sortText`. So each key in and below `value` that is
+/// common, or contains a common one, gets a snippet. Returns the first place in `common` at or below `path`.
+size_t suggest_common_keys(SchemaJson& value, const std::string& path, std::span<const std::string_view> common) {
+  auto first = static_cast<size_t>(ranges::find(common, path) - common.begin());
+  const auto descend = [&](SchemaJson& part, const std::string& below) {
+    const size_t place = suggest_common_keys(part, below, common);
+    first = std::min(first, place);
+    return place;
+  };
+  if (value.contains("allOf")) descend(value["allOf"][0], path);
+  if (value.contains("items")) descend(value["items"], path + "[]");
+  if (value.contains("additionalProperties")) descend(value["additionalProperties"], path + ".NAME");
+  if (!value.contains("properties")) return first;
+  SchemaJson snippets = SchemaJson::array();
+  for (const auto& member : value["properties"].items())
+    if (const size_t place = descend(member.value(), path + (path.empty() ? "" : ".") + member.key());
+        place < common.size())
+      // An editor would merge a snippet with the key of the same label.
+      snippets.push_back({{"label", member.key() + ":"},
+                          {"description", member.value().value("description", "")},
+                          {"body", SchemaJson::object({{member.key(), "$0"}})},
+                          {"sortText", fmt::format("{:03}", place)}});
+  if (!snippets.empty()) value["defaultSnippets"] = std::move(snippets);
+  return first;
+}
+
+SchemaJson system_schema(const SystemKind& kind, std::span<const std::string_view> common) {
   const Scenario defaults(kind);
   MapSchema map{.system = &kind};
   map.add(ScenarioTable(kind).top(), syntax_extension_of(defaults));
@@ -101,6 +132,7 @@ SchemaJson system_schema(const SystemKind& kind) {
   SchemaJson scenario = map.json();
   allow_short_forms(scenario, "", short_forms_of(defaults));
   allow_inheritance(scenario);
+  suggest_common_keys(scenario, "", common);
   return scenario;
 }
 
@@ -149,10 +181,12 @@ void add_top_level_keys(const SchemaJson& first, SchemaJson& whole) {
 
 std::string json_schema(std::span<const SystemKind> systems) {
   SchemaJson whole{{"$schema", "http://json-schema.org/draft-07/schema#"}, {"title", "A Wavetank scenario"}};
+  const Adviser* const adviser = systems.front().adviser;
+  const auto common = adviser != nullptr ? adviser->common_keys() : std::span<const std::string_view>();
   if (systems.size() == 1)
-    whole.update(system_schema(systems.front()));
+    whole.update(system_schema(systems.front(), common));
   else
-    for (const SystemKind& kind : systems) whole["anyOf"].push_back(system_schema(kind));
+    for (const SystemKind& kind : systems) whole["anyOf"].push_back(system_schema(kind, common));
   if (systems.size() > 1) {
     const SchemaJson first = whole["anyOf"][0];
     share_definitions(whole);

@@ -99,12 +99,18 @@ std::vector<InvariantName> invariants_of(const SystemKind& kind) {
 std::string invariant_list(std::span<const SystemKind> systems) {
   std::string list;
   for (const SystemKind& kind : systems) {
-    if (systems.size() > 1) list += fmt::format("{}System {}\n", list.empty() ? "" : "\n", kind.name);
-    const std::vector<InvariantName> invariants = invariants_of(kind);
+    if (systems.size() > 1)
+      list += fmt::format("{}System {}\n", list.empty() ? "" : "\n", fmt::join(system_names({&kind, 1}), " and "));
+    std::vector<InvariantName> invariants = invariants_of(kind);
+    const auto place = [](const InvariantName& invariant) { return ranges::find(kCommonChecks, invariant.name); };
+    if (kind.adviser != nullptr) ranges::stable_sort(invariants, {}, place);
+    const auto first_other = ranges::find(invariants, std::end(kCommonChecks), place);
     size_t width = 0;
     for (const InvariantName& invariant : invariants) width = std::max(width, invariant.name.size());
-    for (const InvariantName& invariant : invariants)
-      list += fmt::format("{:<{}}  {}\n", invariant.name, width, invariant.sentence);
+    for (auto invariant = invariants.begin(); invariant != invariants.end(); ++invariant) {
+      if (kind.adviser != nullptr && invariant == first_other) list += "Further checks:\n";
+      list += fmt::format("{:<{}}  {}\n", invariant->name, width, invariant->sentence);
+    }
     if (kind.invariants.empty())
       list += fmt::format("Runs also check the invariants of {}; its SystemKind does not list them.\n", kind.name);
   }

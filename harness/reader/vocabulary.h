@@ -23,7 +23,12 @@ std::span<const InvariantName> standard_invariants();
 /// The invariants that `kind` lists, and those that every run has.
 std::vector<InvariantName> invariants_of(const SystemKind& kind);
 
-/// Every invariant with its sentence, one a line.
+/// The checks of docs/model/scenarios.md, in its order.
+inline constexpr std::string_view kCommonChecks[] = {"exactly-once",  "at-least-once", "at-most-once", "upsert",
+                                                     "recovery-time", "output-gap",    "latency",      "accounting",
+                                                     "convergence",   "undisturbed"};
+
+/// Every invariant with its sentence, one a line. A built-in system's begin with the common ones.
 std::string invariant_list(std::span<const SystemKind> systems);
 
 /// What an invariant checks, what its witness means, what usually breaks it; "" when there is none of that name.

@@ -339,7 +339,9 @@ const SystemKind& application_kind() {
 
 std::string explain_application(const std::string& term) {
   const SystemKind& kind = application_kind();
-  const auto explain = [&](std::string_view key) { return harness::explain({&kind, 1}, key).value_or(""); };
+  const auto explain = [&](std::string_view key) {
+    return harness::explain({&kind, 1}, key, harness::KeyMatch::kWhole).value_or("");
+  };
   const std::vector<Option>& keys = application_options().options();
   if (term != kind.name) {
     const auto has = [&](const Option& key) {

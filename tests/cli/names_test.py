@@ -94,13 +94,66 @@ class Alias(Case):
         self.assertIn("  Default: 40%\n", self.wavetank("explain job.busy"))
 
 
+def common_keys():
+    source = (SOURCE / "engine/registry/built_in.cc").read_text()
+    return re.findall(r'"([^"]+)"', re.search(r"kCommonKeys\[\] = \{(.*?)\};", source, re.DOTALL)[1])
+
+
+def guide_part(heading):
+    return (SOURCE / "docs/model/scenarios.md").read_text().split(f"\n## {heading}\n")[1].split("\n## ")[0]
+
+
+def guide_rows(heading):
+    """The words in backticks, for each cell of each row."""
+    rows = re.findall(r"(?m)^\| ((?:`|top level|\|).*)\|$", guide_part(heading))
+    return [[re.findall(r"`([^`]+)`", cell) for cell in row.split("|")] for row in rows]
+
+
+def guide_keys():
+    """Those of a Flink job. A few stand in the text, and not in a table."""
+    keys = {"version", "name", "system", "extends", "faults[].phase"}
+    section = ""
+    for first, names, _ in guide_rows("Keys"):
+        section = first[0] + "." if first else "" if "flink_version" in names else section
+        keys |= {section + name for name in names}
+    for (example,), _ in guide_rows("Faults"):
+        keys |= {f"faults[].{name}" for name in re.findall(r"(\w+):", example)}
+    return keys | {"expect." + cell[0].split(":")[0] for _, _, cell in guide_rows("Checks") if cell}
+
+
 class CommonKeys(Case):
-    def test_every_key_of_the_table_exists_and_is_listed(self):
-        source = (SOURCE / "engine/registry/built_in.cc").read_text()
-        table = re.search(r"kCommonKeys\[\] = \{(.*?)\};", source, re.DOTALL)[1]
-        keys = re.findall(r'"([^"]+)"', table)
-        self.assertGreater(len(keys), 50)
-        self.assertEqual(re.findall(r"(?m)^  - (\S+):", self.wavetank("explain")), keys)
+    KEYS = common_keys()
+
+    def test_explain_lists_those_of_the_guide(self):
+        listed = re.findall(r"(?m)^  - (\S+):", self.wavetank("explain"))
+        self.assertCountEqual(listed, guide_keys())
+        self.assertEqual(listed, self.KEYS[:len(listed)])
+
+    def test_those_of_the_other_systems_are_the_settings_of_their_examples(self):
+        sections = re.search(r"a section of their own: (.*)\.", self.wavetank("explain"))[1].split(", ")
+        others = [key for key in self.KEYS if key not in guide_keys()]
+        self.assertCountEqual(sections, {key.split(".")[0] for key in others})
+        for section in sections:
+            example = re.search(rf"(?m)^{section}:(.*(?:\n  .*)*)", guide_part("Other systems"))[1]
+            self.assertCountEqual(re.findall(r"(\w+): [^{]", example),
+                                  [key.split(".")[-1] for key in others if key.startswith(section + ".")])
+        for key in others:
+            self.assertTrue(self.wavetank(f"explain {key}").startswith(key + "\n"))
+
+    def test_the_list_of_checks_begins_with_those_of_the_guide(self):
+        heading, *common = self.wavetank("list --invariants").split("Further checks:")[0].splitlines()
+        self.assertEqual(heading, "System flink and barrier")
+        self.assertEqual([line.split()[0] for line in common], [name for (name,), _, _ in guide_rows("Checks")])
+
+    def test_the_schema_suggests_the_common_keys_of_a_fault_first(self):
+        fault = json.loads(self.wavetank("schema"))["definitions"]["faults"]["allOf"][0]["items"]
+        snippets = sorted(fault["defaultSnippets"], key=lambda snippet: snippet["sortText"])
+        self.assertEqual([f"faults[].{key}" for snippet in snippets for key in snippet["body"]],
+                         [key for key in self.KEYS if key.startswith("faults[].")])
+
+    def test_a_fault_is_explained_once_and_also_under_its_alias(self):
+        self.assertEqual(self.wavetank("explain deploy").count("faults[].deploy\n"), 1)
+        self.assertIn("Kill processes.", self.wavetank("explain crash"))
 
     def test_they_come_before_the_other_keys(self):
         common, other = self.wavetank("explain engine.checkpoint").split("Other keys:")
