@@ -9,6 +9,7 @@
 #include "base/ranges.h"
 #include "engine/flink/adapter/invariants/invariants.h"
 #include "engine/registry/built_in.h"
+#include "harness/reader/system_alias.h"
 #include "harness/reader/vocabulary.h"
 #include "tests/engine/registry/generated_page.h"
 
@@ -31,7 +32,9 @@ Wavetank checks every run against the invariants below. `wavetank run --verbose`
 
 A check that `expect` requires must hold in at least one run; otherwise the scenario is inconclusive. A scenario that
 expects `violated: [convergence]` needs its guarantee to hold only up to the last committed checkpoint.
+)";
 
+constexpr std::string_view kChecksServices = R"(
 ## Services and healthy time
 
 A system declares its *services*: groups of nodes, how many of them must be up, and how long a failover takes. After a
@@ -45,7 +48,7 @@ of the run only because of outages. The check is then *waived*, with the reason 
 never reported as held.
 
 A service is unavailable while a fault such as a partition, message loss or a slow disk acts on one of its nodes, and
-also in the cases below, which are the barrier engine's. An isolated worker or coordinator counts as down.
+also in the cases below, which are those of `flink` and `barrier`. An isolated worker or coordinator counts as down.
 
 | Service | Unavailable |
 |---|---|
@@ -56,7 +59,7 @@ constexpr std::string_view kChecksSettings = R"(
 
 Some violations are the correct behaviour of the configured system. The report then names the setting and a safe value
 (`setting` and `advice` in JSON), and the run still fails. Without the evidence below, no setting is named.
-The table has the barrier engine's settings; the [other systems](systems) name theirs.
+The table has the settings of `flink` and `barrier`; the [other systems](systems) name theirs.
 
 | Setting | Failure | Evidence required |
 |---|---|---|
@@ -71,17 +74,12 @@ The table has the barrier engine's settings; the [other systems](systems) name t
 | `engine.checkpoint.rollback` | Every restore fails. | A fault damaged the latest checkpoint, and the same seed recovers with a rollback. |
 | `engine.replication.unclean_election` | Acknowledged records are lost. | An unclean election truncated a partition below its high watermark. Records missing from other partitions are not attributed. |
 | `engine.replication.fsync` | A partition stays offline. | A majority of its replicas lost unsynced writes and never recovered them. |
-
-## All checks
-
-| Check | Systems | Invariant |
-|---|---|---|
 )";
 
 /// One invariant, with the systems that list it under the same name and sentence.
 struct ListedCheck {
   InvariantName invariant;
-  std::vector<std::string_view> systems;
+  std::vector<SystemKind> systems;
   std::string title;  ///< the name; with the system if an earlier check has the same name
 };
 
@@ -94,10 +92,10 @@ std::vector<ListedCheck> listed_checks() {
         return named(check) && check.invariant.sentence == invariant.sentence;
       });
       if (same != checks.end())
-        same->systems.push_back(kind.name);
+        same->systems.push_back(kind);
       else
         checks.push_back({invariant,
-                          {kind.name},
+                          {kind},
                           ranges::any_of(checks, named) ? fmt::format("{} in {}", invariant.name, kind.name)
                                                         : std::string(invariant.name)});
     }
@@ -105,7 +103,9 @@ std::vector<ListedCheck> listed_checks() {
 }
 
 std::string systems_text(const ListedCheck& check) {
-  return check.systems.size() == built_in_systems().size() ? "all" : fmt::to_string(fmt::join(check.systems, ", "));
+  return check.systems.size() == built_in_systems().size()
+             ? "all"
+             : fmt::to_string(fmt::join(harness::system_names(check.systems), ", "));
 }
 
 std::string described_text(const harness::InvariantDescription& kind) {
@@ -142,20 +142,35 @@ std::string section_of(const ListedCheck& check) {
       described != descriptions.end() ? described_text(*described) : explained_text(check.invariant.explanation));
 }
 
-TEST(Manual, the_checks_page_is_up_to_date) {
-  std::string page(kChecksIntroduction);
-  for (const flink::ServiceDescription& each : flink::service_descriptions())
-    page += fmt::format("| `{}` | {} |\n", each.name, each.unavailable);
-  page += kChecksSettings;
+/// A table of the checks, and a section on each.
+std::string chapter_of(std::string_view heading, const std::vector<ListedCheck>& checks) {
+  std::string table = fmt::format("\n## {}\n\n| Check | Systems | Invariant |\n|---|---|---|\n", heading);
   std::string sections;
-  for (const ListedCheck& check : listed_checks()) {
+  for (const ListedCheck& check : checks) {
     std::string anchor = check.title;
     std::ranges::replace(anchor, ' ', '-');
-    page += fmt::format("| [{}](#{}) | {} | {} |\n", check.invariant.name, anchor, systems_text(check),
-                        check.invariant.sentence);
+    table += fmt::format("| [{}](#{}) | {} | {} |\n", check.invariant.name, anchor, systems_text(check),
+                         check.invariant.sentence);
     sections += section_of(check);
   }
-  expect_up_to_date("docs/reference/checks.md", page + sections);
+  return table + sections;
+}
+
+TEST(Manual, the_checks_page_is_up_to_date) {
+  std::vector<ListedCheck> common;
+  std::vector<ListedCheck> further;
+  for (const ListedCheck& check : listed_checks())
+    (ranges::contains(harness::kCommonChecks, check.invariant.name) ? common : further).push_back(check);
+  ranges::stable_sort(
+      common, {}, [](const ListedCheck& check) { return ranges::find(harness::kCommonChecks, check.invariant.name); });
+  std::string page(kChecksIntroduction);
+  page += chapter_of("Common checks", common);
+  page += kChecksSettings;
+  page += chapter_of("Further checks", further);
+  page += kChecksServices;
+  for (const flink::ServiceDescription& each : flink::service_descriptions())
+    page += fmt::format("| `{}` | {} |\n", each.name, each.unavailable);
+  expect_up_to_date("docs/reference/checks.md", page);
 }
 
 }  // namespace
