@@ -149,7 +149,7 @@ const OptionTable& job_options() {
               "Size of a full checkpoint, or of all state stores without replicas. 0B: it follows from the entries."),
           option("busy", &engine::JobSpec::busy,
                  "Share of its time that the busiest task or worker is busy without faults. engine.costs.per_record is "
-                 "derived from it. 0%: use that setting. The default is 40%, unless `assume` is `idle`."),
+                 "derived from it. 0%: use that setting."),
           section("busy_on", &engine::JobSpec::busy_on, measured_cluster_options(),
                   "The cluster on which `busy` was measured, so that a smaller one is busier. A key that is 0 or left "
                   "out is as in the scenario."),
