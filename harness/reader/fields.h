@@ -1,6 +1,7 @@
 // Fields: the tables of all keys of a scenario. Reading, checking, --set, schema and documents are driven by them.
 #pragma once
 
+#include <cstdint>
 #include <span>
 #include <string>
 #include <string_view>
@@ -33,11 +34,14 @@ struct Field {
   std::string path;  ///< "engine.checkpoint.interval", "faults[].kill.nodes"
   OptionType type = OptionType::kText;
   std::string summary;
-  std::string default_text;  ///< "" if there is none
+  std::string default_text;  ///< in the option table; "" if there is none
   bool required = false;
   std::vector<std::string> choices;
   bool assumed = false;  ///< it stands for the user's load or machines, so its default is an assumption
   SecretForm secrets = SecretForm::kUnstated;
+  /// What a user's file gets. In all_fields(), a system's alias and the defaults of production replace `default_text`.
+  std::string usual_default = {};
+  std::string other_defaults = {};  ///< a sentence on each exception from `usual_default`, each after a space
 };
 /// Every key that one of `systems` has, sections before what is in them.
 std::vector<Field> all_fields(std::span<const SystemKind> systems);
@@ -49,8 +53,10 @@ std::string type_words(const Field& field);
 /// The keys that most users need, in the adviser's order. A user's program has none.
 std::vector<Field> common_fields(std::span<const SystemKind> systems, const std::vector<Field>& all);
 
-/// What `wavetank explain KEY` prints; fails with a suggestion when no key ends in `key`.
-Result<std::string> explain(std::span<const SystemKind> systems, std::string_view key);
+enum class KeyMatch : uint8_t { kLastParts, kWhole };
+/// What `wavetank explain KEY` prints; fails with a suggestion when no key matches `key`.
+Result<std::string> explain(std::span<const SystemKind> systems, std::string_view key,
+                            KeyMatch match = KeyMatch::kLastParts);
 /// JSON Schema, draft 7, of a scenario file.
 std::string json_schema(std::span<const SystemKind> systems);
 
