@@ -15,6 +15,7 @@ from pathlib import Path
 
 import written_traffic as written
 from account_claims import false_claim
+from full_check import by_size
 from recorded_run import RecordedRun
 
 BINARY = os.path.abspath(sys.argv[1])
@@ -93,7 +94,7 @@ def accepting(*entries):
 
 class LawsTest(unittest.TestCase):
     def test_without_some_or_all_ids_an_account_may_be_vaguer_but_claims_nothing_else(self):
-        records = {name: entries_of(name) for name in WITH_IDS} | {
+        records = {name: entries_of(name) for name in by_size(quick=WITH_IDS[:3], full=WITH_IDS)} | {
             run.__name__: run().entries() for run in (
                 written.never_reconnects, written.stops_writing, written.gets_no_more_work, written.writes_unconfirmed,
                 written.outlives_its_writes, written.skips_failed_writes, written.pops, written.leaves_a_claim)}

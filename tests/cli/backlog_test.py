@@ -32,7 +32,9 @@ class Backlog(RealProcesses):
                                  "--failures", "")["real_searches"]
         return [each["description"] for each in search["faults"] if each["state"] == "failed"]
 
+    @only_in_full_check
     def test_a_worker_that_drops_the_rest_of_its_batch_at_sigterm_is_found(self):
+        """No message shows the writes to a file. tests/tester/generator_test.cc checks how the signal is timed then."""
         self.assertEqual(self.failed_faults(batches("file", "drop-rest")),
                          ["a worker gets SIGTERM while it works off a backlog"], self.text)
 

@@ -53,7 +53,7 @@ class DefaultSeeds(unittest.TestCase):
         return [int(run["seed"]) for run in self.results["runs"]]
 
     def seeds(self, *arguments, code=0, **options):
-        return self.wavetank(code, "run", "job.yaml", "--no-margins", *arguments, **options)
+        return self.wavetank(code, "run", "job.yaml", "--no-margins", "--no-remedies", *arguments, **options)
 
     def limit_just_above_ten_seeds(self):
         self.seeds("--seeds", "10")

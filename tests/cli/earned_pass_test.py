@@ -91,7 +91,7 @@ class Commands(Case):
         self.simulate(PASSED, job)
         limit = f"expect.recovery_time={self.result['episodes'][0]['total_ns'] // 10**6 - 100}ms"
         printed = self.wavetank(FAILED, "tune", "job.yaml", "-j", "1", "--param", "engine.checkpoint.interval=10s,30s",
-                                "--set", limit)
+                                "--set", limit, "--set", "usual_failures.all=skip")
         self.assertIn("✗ stated fault: recovery", printed)
 
     def test_tune_rejects_a_setting_that_breaks_a_limit_on_a_count(self):

@@ -9,9 +9,11 @@ import shlex
 import subprocess
 import sys
 import unittest
+from collections import Counter
 from pathlib import Path
 from unittest import mock
 
+from full_check import by_size
 from importing import BINARY, Importing
 
 PASSED, FAILED, INCONCLUSIVE = 0, 1, 6
@@ -76,8 +78,13 @@ class EachKey(Linked):
         noted = (DEPLOYMENTS / f"{system}.yaml").read_text()
         lines = NOTE.sub("", noted).splitlines(keepends=True)
         self.link(system, "".join(lines))
+        seen: Counter[str] = Counter()
         for number, line in enumerate(noted.splitlines()):
             if not (note := NOTE.search(line)):
+                continue
+            # The quick run has the first key of each class, and every third after it.
+            seen[note[1]] += 1
+            if (seen[note[1]] - 1) % by_size(quick=3, full=1):
                 continue
             with self.subTest(line=line.strip()):
                 key = re.match(r" *(- (?!\w+: )|(- )?[^ =]+(: |=| = ))", line).group()

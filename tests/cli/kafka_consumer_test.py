@@ -40,7 +40,7 @@ class Case(unittest.TestCase):
             path = next(CATALOGUE.glob(f"*/consumer-{scenario}.yaml")) if scenario else "plain.yaml"
             overrides = [word for setting in settings for word in ("--set", setting)]
             ran = subprocess.run([BINARY, "run", path, "--seed", "1", "--failures", "", "--json", "r.json",
-                                  "--verbose", *overrides],
+                                  "--verbose", "--no-margins", "--no-remedies", *overrides],
                                  cwd=folder, capture_output=True, text=True, check=False)
             self.output = " ".join((ran.stdout + ran.stderr).split())
             self.assertEqual(ran.returncode, code, ran.stdout + ran.stderr)

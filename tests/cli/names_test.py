@@ -75,8 +75,9 @@ class Alias(Case):
     def test_init_writes_a_scenario_of_flink(self):
         self.wavetank("init job.yaml --system flink")
         self.assertIn("\nsystem: flink\n", (self.folder / "job.yaml").read_text())
-        self.assertIn("of Flink, ", self.wavetank("run job.yaml"))
-        self.assertIn("of the `barrier` engine, ", self.wavetank("run job.yaml --set system=barrier"))
+        run = "run job.yaml --seed 1 --no-margins"
+        self.assertIn("of Flink, ", self.wavetank(run))
+        self.assertIn("of the `barrier` engine, ", self.wavetank(f"{run} --set system=barrier"))
 
     def test_the_alias_is_explained_suggested_and_in_the_schema(self):
         self.assertIn("`engine.profile` defaults to `flink-2`", self.wavetank("explain flink"))

@@ -8,6 +8,8 @@ import tempfile
 import unittest
 from pathlib import Path
 
+from own_cache import use_own_cache
+
 BINARY = str(Path(sys.argv[1]).resolve())
 PASSED, FAILED, INVALID = 0, 1, 2
 SECOND = 10**9
@@ -27,6 +29,8 @@ faults: [{at: 10s, phase: any, kill: worker-1, restart_after: 30s}]
 STATED_LOAD = JOB.replace("  state: 4GB\n", "  state: 4GB\n  busy: 30%\n")
 ON_KUBERNETES = STATED_LOAD.replace("engine: {", "engine: {kubernetes: {mode: native}, slots: {provider: on_demand}, ")
 FOUR_MINUTES = "observed_restart: {failure: crash, recovery: 4min}\n"
+
+setUpModule = use_own_cache
 
 
 class ObservedRestart(unittest.TestCase):

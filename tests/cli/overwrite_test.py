@@ -12,6 +12,8 @@ import tempfile
 import unittest
 from pathlib import Path
 
+from full_check import by_size
+
 BINARY = os.path.abspath(sys.argv[1])
 RESPONSES = Path(__file__).resolve().parents[1] / "engine/flink/imports/steady"
 JOB = "job: {sources: {in: {partitions: 1}}, sinks: {out: {from: in, partitions: 1}}}\n"
@@ -112,7 +114,9 @@ class Overwrite(unittest.TestCase):
                 self.wavetank(f"{line} {option} new.html")
                 self.assertFalse((self.folder / "new.html").exists(), f"declare {option} with add_output()")
         for file in inputs:
-            for name in self.names_of(file):
+            names = self.names_of(file)
+            # The loop above has tried a symbolic link.
+            for name in by_size(quick=names[1:], full=names):
                 for option in outputs:
                     self.assert_refused(f"{line} {option} {name}")
         # `report -o x.html` is the same output as --html.

@@ -8,6 +8,7 @@ from pathlib import Path
 from unittest import mock
 from urllib.parse import unquote
 
+from own_cache import use_own_cache
 from program_case import ProgramCase, main
 
 sys.path.insert(0, str(Path(__file__).parents[1] / "prometheus"))
@@ -18,6 +19,8 @@ NOW, REPLIES = load_recording()
 DAY = 86_400
 USAGE_ERROR = 2
 LIMIT = "--set=expect.recovery_time=10min"
+
+setUpModule = use_own_cache
 
 
 def recorded(path):
@@ -74,7 +77,7 @@ class Import(PrometheusCase):
             for figure, true in true_figures(load).items():
                 self.assertAlmostEqual(measured[figure], true, delta=true / 10, msg=f"{figure} of {name}")
         self.assertIn("interval: 10s", (self.folder / "jobs/clicks.yaml").read_text())
-        report = self.wavetank(0, "run", "jobs", "--usual-failures", "--only=crash", "--no-remedies")
+        report = self.wavetank(0, "run", "jobs", "--usual-failures", "--only=crash", "--no-remedies", "--seed=1")
         self.assertIn("3 jobs under the usual failures: 3 passed", report)
 
     def test_an_interval_that_a_linked_file_gains_replaces_the_measured_one(self):

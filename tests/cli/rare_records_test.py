@@ -6,6 +6,7 @@ import subprocess
 import sys
 from pathlib import Path
 
+from full_check import by_size
 from program_case import BINARY, ProgramCase, main
 
 PASSED, FAILED, INCONCLUSIVE = 0, 1, 6
@@ -190,15 +191,17 @@ class RestatedDefaults(Case):
 
     def test_the_number_of_keys_still_follows_from_the_state(self):
         key_by = ("job.operators.by_card={from: payments, key_by: card}", "job.operators.spend.from=by_card")
-        for settings in ((), key_by, ("workload.keys.skew=uniform",), ("workload.sources.payments.rate=30k/s",)):
+        variants = key_by, ("workload.keys.skew=uniform",), ("workload.sources.payments.rate=30k/s",), ()
+        for settings in by_size(quick=variants[:2], full=variants):
             with self.subTest(settings=settings):
                 self.assertIn("120M", self.assumed(*settings))
 
 
 class Differential(ProgramCase):
-    def test_a_job_of_each_system_has_the_verdict_and_the_figures_of_all_its_records(self):
+    def test_a_generated_job_has_the_verdict_and_the_figures_of_all_its_records(self):
         script = Path(__file__).resolve().parents[1] / "differential" / "weights.py"
-        done = subprocess.run([sys.executable, "-B", script, BINARY, "--jobs", "6"], capture_output=True, text=True,
+        jobs = by_size(quick="1", full="6")  # The first is Flink's, and six have one of each system.
+        done = subprocess.run([sys.executable, "-B", script, BINARY, "--jobs", jobs], capture_output=True, text=True,
                               check=False)
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
 

@@ -19,6 +19,9 @@ import xml.etree.ElementTree
 from contextlib import closing
 from pathlib import Path
 
+from full_check import by_size
+from own_cache import use_own_cache
+
 RELEASED = Path(__file__).resolve().parents[1] / "released"
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(RELEASED))
@@ -40,9 +43,21 @@ QUICK = ("-j", "1", "--failures", "", "--no-margins", "--no-remedies")
 # What 7f9db55 wrote in clear, and later releases hide when they read it.
 LEAKED_SECRET = re.compile(r"(session=)?made-up-[\w-]+")
 
+setUpModule = use_own_cache
+
 
 def lines_of(path):
     return [line for line in path.read_text().splitlines() if not line.startswith("#")]
+
+
+def quick_lines(lines):
+    """A gate on edited files simulates the usual failures, and reads the same baseline as the gate before it.
+    Margins and remedies read no stored file."""
+    for line in lines:
+        if not line.startswith("wavetank run "):
+            yield line
+        elif "edited/" not in line:
+            yield line if "--remedies" in line else line.replace(" run ", " run --no-margins --no-remedies ", 1)
 
 
 def codes_of(expected):
@@ -111,7 +126,8 @@ class Released(unittest.TestCase):
     def test_the_files_of_each_later_release_open(self):
         for release in sorted(set(RELEASES) - set(FIRST_RELEASES)):
             self.copy_of(release)
-            for line in lines_of(RELEASED / release / "commands.txt"):
+            lines = lines_of(RELEASED / release / "commands.txt")
+            for line in by_size(quick=quick_lines(lines), full=lines):
                 command, code = line.rsplit("#", 1)
                 with self.subTest(release=release, command=command):
                     done = subprocess.run(["bash", "-c", shlex.quote(BINARY) + command.removeprefix("wavetank")],

@@ -178,6 +178,9 @@ class Linked(unittest.TestCase):
 
 
 class Pasting(Linked):
+    def digest(self, real, job, *settings):
+        return self.simulate(real, job, *settings, options=["--no-remedies"])["digest"]
+
     def test_every_remedy_has_the_same_run_when_it_is_pasted_as_when_it_is_set(self):
         seen = set()
         for (system, files), job in JOBS:
@@ -192,8 +195,8 @@ class Pasting(Linked):
                     # The job and what its code does are the scenario's own, and no file can change them.
                     own = [one for one in remedy["settings"]
                            if re.match(r"job\.sinks\.|consumer\.await_sends|streams\.leave_on_close", one)]
-                    self.assertEqual(self.simulate((system, pasted), job, *own)["digest"],
-                                     self.simulate((system, files), job, *remedy["settings"])["digest"])
+                    self.assertEqual(self.digest((system, pasted), job, *own),
+                                     self.digest((system, files), job, *remedy["settings"]))
         self.assertEqual(seen - IN_MANIFEST - {"combined"}, ids_in_source() - WITHOUT_FILES - IN_MANIFEST)
 
     def test_a_spare_task_manager_is_spare_also_where_replicas_set_the_parallelism(self):

@@ -49,7 +49,7 @@ def run(name, *settings):
     system = name.split()[0]
     with tempfile.TemporaryDirectory() as folder:
         Path(folder, "job.yaml").write_text(RELAY.replace("barrier", system))
-        done = subprocess.run([BINARY, "run", "job.yaml", "--failures", "", "--json", "r.json",
+        done = subprocess.run([BINARY, "run", "job.yaml", "--failures", "", "--json", "r.json", "--no-remedies",
                                *(f"--set={each}" for each in (*CASES[name], *settings))],
                               cwd=folder, capture_output=True, text=True, check=False)
         assert done.returncode in (0, 1, 6), done.stdout[-2000:] + done.stderr

@@ -52,7 +52,7 @@ class Job(ProgramCase):
         (self.folder / "job.yaml").write_text(SCENARIO.format(expect=expect, usual=usual, faults=faults, busy=busy))
 
     def run_job(self, code, *words):
-        return self.wavetank(code, "run", "job.yaml", "--failures", "", *words)
+        return self.wavetank(code, "run", "job.yaml", "--failures", "", "--no-margins", *words)
 
     def report(self, code, *words):
         """The answer, and the rows by their ids."""

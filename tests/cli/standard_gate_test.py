@@ -1,8 +1,11 @@
 #!/usr/bin/env python3
 """The gate judges an edit by the standard. Usage: standard_gate_test.py BINARY CATALOGUE [TEST...]."""
 
+from own_cache import use_own_cache
 from program_case import main
 from standard_case import CRASH, FAILED, INCONCLUSIVE, PASSED, Job
+
+setUpModule = use_own_cache
 
 
 class Gate(Job):

@@ -46,11 +46,11 @@ class Key(Job):
 class Laws(Job):
     def test_what_tune_decides_passes_the_report_and_the_gate_with_the_same_figures(self):
         changed = 0
-        for seed in range(by_size(quick=2, full=10)):
+        for seed in range(by_size(quick=1, full=10)):
             draw = random.Random(seed)
             job = {"heartbeat": draw.choice(["20s", "50s"]), "parallelism": draw.choice([1, 2])}
             limit = draw.choice([150, 200, 260])
-            names = draw.sample(["silent-machine", "deploy", "node-upgrade"], 2)
+            names = draw.sample(["silent-machine", "deploy", "node-upgrade"], 2)[:by_size(quick=1, full=2)]
             failures = ", ".join(f"{name}: {{}}" for name in names)
             with self.subTest(seed=seed, job=job, limit=limit, failures=failures):
                 self.deploy(interval=draw.choice(["1s", "2min"]), **job)
