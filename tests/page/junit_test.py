@@ -39,7 +39,8 @@ class JUnit(unittest.TestCase):
         return "" if check.returncode == 0 else check.stderr
 
     def start(self, *arguments):
-        program = subprocess.Popen([WAVETANK, "run", *arguments, "--failures", "", "--junit", self.path], cwd=self.folder,
+        program = subprocess.Popen([WAVETANK, "run", *arguments, "--failures", "", "--junit", self.path,
+                                    "--no-margins", "--no-remedies"], cwd=self.folder,
                                    stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
         self.addCleanup(program.kill)
         return program
@@ -71,7 +72,7 @@ class JUnit(unittest.TestCase):
         self.assertGreaterEqual(self.elements().count("failure"), 3)
 
     def test_a_run_whose_process_was_killed(self):
-        program = self.start("idle-crash", "--set", "workload.duration=30min", "-j1")
+        program = self.start("idle-crash", "--set", "workload.duration=30min", "--seed", "1", "-j1")
         run = self.the_run_of(program)
         os.kill(run, signal.SIGKILL)
         self.assertEqual(program.wait(), 3)

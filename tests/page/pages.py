@@ -71,13 +71,16 @@ class Pages(unittest.TestCase):
         return os.path.join(cls.folder.name, name)
 
     @classmethod
-    def run_wavetank(cls, *arguments):
-        return subprocess.run([cls.wavetank, *arguments], capture_output=True, text=True, cwd=cls.folder.name)
+    def run_wavetank(cls, *arguments, **variables):
+        return subprocess.run([cls.wavetank, *arguments], capture_output=True, text=True, cwd=cls.folder.name,
+                              env=os.environ | variables)
 
     @classmethod
     def make(cls, name, *arguments):
         page, results = cls.path(f"{name}.html"), cls.path(f"{name}.json")
-        run = cls.run_wavetank(*arguments, "--html", page, "--json", results)
+        # Several suites make the same pages, so they share their simulations.
+        cache = os.path.join(os.path.dirname(cls.wavetank), "page-cache")
+        run = cls.run_wavetank(*arguments, "--html", page, "--json", results, WAVETANK_CACHE=cache)
         if not os.path.exists(page):
             raise RuntimeError(run.stdout + run.stderr)
         with open(results) as file:
@@ -120,7 +123,8 @@ class Pages(unittest.TestCase):
     @classmethod
     def make_tuned(cls):
         return cls.make("tuned", "tune", "checkpoint-interval", "--param", "engine.checkpoint.interval=20s,80s",
-                        "--set", "engine.checkpoint.interval=20s", "--subject-to", "traffic < 1TB", "--runs", "14")
+                        "--set", "engine.checkpoint.interval=20s", "--subject-to", "traffic < 1TB", "--runs", "14",
+                        "--set", "workload.rate=2k/s", "--set", "usual_failures={all: skip, crash: {}}")
 
     @classmethod
     def make_compared(cls):
