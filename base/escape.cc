@@ -7,6 +7,7 @@
 #include <cstdint>
 
 #include "base/ranges.h"
+#include "wavetank/decimal.h"
 
 namespace wavetank::escape {
 namespace {
@@ -62,7 +63,6 @@ bool is_one_of(char32_t code, std::string_view ascii) {
 }
 
 bool is_letter(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_'; }
-bool is_digit(char c) { return c >= '0' && c <= '9'; }
 
 bool consists_of_word_characters(std::string_view text, std::string_view punctuation) {
   return ranges::all_of(

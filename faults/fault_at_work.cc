@@ -8,13 +8,6 @@
 #include "base/ranges.h"
 
 namespace wavetank::faults {
-namespace {
-
-bool contains(const std::vector<NodeId>& nodes, NodeId node) {
-  return std::find(nodes.begin(), nodes.end(), node) != nodes.end();
-}
-
-}  // namespace
 
 void FaultAtWork::begin() {
   const FaultKind* kind = find_fault_kind(fault().kind);
@@ -47,7 +40,7 @@ std::vector<NodeId> FaultAtWork::targets() {
     for (const std::string& text : setting.values) {
       if (text == "rest" || (setting.key == "groups" && !nodes.empty())) continue;
       for (const NodeId node : Selector::parse(text).value().resolve(context_.population, random))
-        if (!contains(nodes, node)) nodes.push_back(node);
+        if (!ranges::contains(nodes, node)) nodes.push_back(node);
     }
   }
   std::ranges::sort(nodes);
@@ -106,7 +99,7 @@ void FaultAtWork::hit(const RuleAction& verdict) {
 }
 
 void FaultAtWork::take_down(NodeId node, bool power) {
-  if (contains(down_, node)) return;
+  if (ranges::contains(down_, node)) return;
   down_.push_back(node);
   context_.claims.take_down(node, power, *this);
 }
@@ -116,7 +109,7 @@ void FaultAtWork::release_down(NodeId node) {
 }
 
 void FaultAtWork::pause(NodeId node) {
-  if (contains(paused_, node)) return;
+  if (ranges::contains(paused_, node)) return;
   paused_.push_back(node);
   context_.claims.pause(node, *this);
 }

@@ -43,8 +43,7 @@ std::vector<NodeId> choose_all(Injection& injection, const std::vector<std::stri
   for (const std::string& text : selectors) {
     const auto selector = Selector::parse(text);
     CHECK(selector.has_value(), "selector `{}` was not validated: {}", text, selector.error().message);
-    const std::vector<NodeId> more = injection.choose(*selector);
-    nodes.insert(nodes.end(), more.begin(), more.end());
+    nodes.append_range(injection.choose(*selector));
   }
   std::sort(nodes.begin(), nodes.end());
   nodes.erase(std::unique(nodes.begin(), nodes.end()), nodes.end());

@@ -204,10 +204,7 @@ std::vector<NodeId> resolved(const Term& term, const Population& population, Ran
   std::vector<NodeId> nodes;
   switch (term.kind) {
     case Kind::kUnion:
-      for (const Term& part : term.parts) {
-        const std::vector<NodeId> more = resolved(part, population, random);
-        nodes.insert(nodes.end(), more.begin(), more.end());
-      }
+      for (const Term& part : term.parts) nodes.append_range(resolved(part, population, random));
       break;
     case Kind::kAny:
       nodes = drawn(resolved(term.parts[0], population, random), term.count, random);

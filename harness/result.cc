@@ -5,6 +5,7 @@
 #include <sstream>
 
 #include "base/ranges.h"
+#include "base/text.h"
 #include "wavetank/hash.h"
 
 namespace wavetank::harness {
@@ -61,17 +62,16 @@ Duration longest_recovery(const RunResult& run) {
 
 std::string changed_line(const std::string& before, const std::string& now) {
   if (before.empty() || now.empty()) return {};
-  const auto lines_of = [](const std::string& text) {
+  const auto content_of = [](const std::string& text) {
     std::vector<std::string> lines;
-    std::istringstream rest(text);
-    for (std::string line; std::getline(rest, line);) {
+    for (std::string& line : lines_of(text)) {
       line.erase(0, line.find_first_not_of(' '));
       if (!line.empty() && line.front() != '#') lines.push_back(line);
     }
     return lines;
   };
-  const std::vector<std::string> old_lines = lines_of(before);
-  const std::vector<std::string> new_lines = lines_of(now);
+  const std::vector<std::string> old_lines = content_of(before);
+  const std::vector<std::string> new_lines = content_of(now);
   const auto [one, other] = std::ranges::mismatch(old_lines, new_lines);
   if (one == old_lines.end() && other == new_lines.end()) return {};
   if (one == old_lines.end()) return *other + " was added";

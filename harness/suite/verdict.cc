@@ -30,10 +30,6 @@ namespace {
 
 using Runs = std::vector<const RunResult*>;
 
-bool contains(const std::vector<std::string>& texts, std::string_view text) {
-  return ranges::find(texts, text) != texts.end();
-}
-
 std::vector<InvariantTally> tally_invariants(const ScenarioResult& asked, const Runs& runs) {
   std::vector<InvariantTally> tallies;
   const auto tally_of = [&](const std::string& name) -> InvariantTally& {
@@ -172,11 +168,11 @@ std::string why_unchecked(const ScenarioResult& result, const InvariantTally& ta
     const auto finding = ranges::find(run->findings, tally.invariant, &faults::Finding::invariant);
     if (finding == run->findings.end() || finding->verdict != faults::Verdict::kWaived) continue;
     // The output of a job that is expected never to finish cannot be checked in full.
-    if (contains(result.expected_violations, "convergence")) return {};
+    if (ranges::contains(result.expected_violations, "convergence")) return {};
     if (waiver.empty() && !finding->waivers.empty()) waiver = finding->waivers.front().text;
   }
   if (tally.waived > 0) return fmt::format("{} was waived ({})", tally.invariant, waiver);
-  if (result.no_delivery_expected && contains(result.guarantees, tally.invariant)) return {};
+  if (result.no_delivery_expected && ranges::contains(result.guarantees, tally.invariant)) return {};
   std::string reason;
   if (tally.invariant == "recovery-time") reason = why_no_recovery(runs);
   if (tally.invariant == kAccountingCheck.name) reason = ": the system does not account for its input";
@@ -205,7 +201,7 @@ std::vector<Reason> unchecked_own_invariants(const ScenarioResult& result, const
     if (ranges::count(standard_invariants(), tally.invariant, &InvariantName::name) != 0) continue;
     any_own = true;
     own_judged |= judged;
-    const bool excused = contains(result.guarantees, tally.invariant) && !result.expected_violations.empty();
+    const bool excused = ranges::contains(result.guarantees, tally.invariant) && !result.expected_violations.empty();
     if (!judged && tally.waived > 0 && !excused)
       questions.push_back(
           {Reason::Kind::kWaived, tally.invariant,
@@ -329,12 +325,12 @@ ScenarioResult asked_of(const Scenario& scenario) {
   const bool has_own_faults = !scenario.usual_failure || scenario.usual_failure->is_own();
   if ((scenario.expect.recovery_time.max || scenario.expect.recovery_time.calm) && has_own_faults)
     own.required_invariants.emplace_back("recovery-time");
-  if (contains(scenario.stated, "expect.converge_within")) own.required_invariants.emplace_back("convergence");
+  if (ranges::contains(scenario.stated, "expect.converge_within")) own.required_invariants.emplace_back("convergence");
   for (const std::string& name : own.required_invariants) {
     InvariantTally& invariant = asked.invariants.emplace_back();
     invariant.invariant = name;
     invariant.required = true;
-    invariant.expected_violated = contains(scenario.expect.violated, name);
+    invariant.expected_violated = ranges::contains(scenario.expect.violated, name);
   }
   for (const std::string& name : scenario.expect.violated) {
     if (ranges::find(asked.invariants, name, &InvariantTally::invariant) != asked.invariants.end()) continue;
@@ -349,7 +345,7 @@ ScenarioResult asked_of(const Scenario& scenario) {
     tally.must_touch = fault.must_touch;
   }
   // A limit that is meant to be broken is not held against the scenario.
-  if (contains(scenario.expect.violated, "recovery-time")) return asked;
+  if (ranges::contains(scenario.expect.violated, "recovery-time")) return asked;
   const RecoveryLimits& limits = scenario.expect.recovery_time;
   asked.recovery_limit = limits.max;
   // A reproducer asks about one run, which is no sample.

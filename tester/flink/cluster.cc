@@ -42,11 +42,9 @@ constexpr uint32_t kStartsOfRefusedJob = 2;
 /// The jars that a command names by their absolute paths, also within a class path.
 std::vector<std::filesystem::path> jars_of(const Command& command) {
   std::vector<std::filesystem::path> jars;
-  for (const std::string& argument : command.arguments) {
-    std::istringstream paths(argument);
-    for (std::string path; std::getline(paths, path, ':');)
+  for (const std::string& argument : command.arguments)
+    for (const std::string& path : words_of(argument, ":"))
       if (path.starts_with('/') && path.ends_with(".jar")) jars.emplace_back(path);
-  }
   return jars;
 }
 

@@ -84,8 +84,7 @@ void add_secrets_of_script(const std::string& text, std::vector<secrets::Secret>
   for (const std::string& line : lines_of(replaced(text, "\\\n", " "))) {
     if (stripped(line).starts_with('#')) continue;
     std::vector<secrets::SecretPart> parts = secrets::credentials_in(line);
-    const std::vector<secrets::SecretPart> placed = harness::secrets_of_command({line}).front();
-    parts.insert(parts.end(), placed.begin(), placed.end());
+    parts.append_range(harness::secrets_of_command({line}).front());
     for (const secrets::SecretPart& part : parts)
       if (const std::string value = line.substr(part.begin, part.size); !mentions_any(value, {"$", "`"}))
         secrets.push_back({value.substr(0, value.find_last_not_of(';') + 1), part.secrecy});

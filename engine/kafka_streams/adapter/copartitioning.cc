@@ -25,11 +25,6 @@ struct StreamPartitioning {
   bool is_fixed() const { return !new_key && !adjustable; }
 };
 
-bool sets_key(const engine::VertexSpec& vertex, int decimals) {
-  if (vertex.type != "key_by" && vertex.type != "compute" && vertex.type != "select") return false;
-  return !engine::projection_of(vertex, vertex.input_schema(0, decimals)).value().key_slots.empty();
-}
-
 /// The topic of a source, or a repartition topic that feeds the vertex; null if it has neither.
 const TopicInput* topic_read_by(const Topology& topology, uint32_t vertex) {
   for (const Subtopology& subtopology : topology.subtopologies)
@@ -84,7 +79,7 @@ void add_copartitioning_caveats(const Topology& topology, Details& details) {
     for (const std::string& name : vertex.inputs) inputs.push_back(streams.at(name));
     StreamPartitioning& output = streams[vertex.name] = merge_streams(inputs);
     if (node->kind == OperatorNode::kStateless) {
-      output.new_key |= sets_key(vertex, topology.job.decimals);
+      output.new_key |= changes_key(vertex, topology.job.decimals);
       continue;
     }
     review_keyed_operator(vertex, node->kind == OperatorNode::kAggregate ? std::vector{output} : inputs, details);

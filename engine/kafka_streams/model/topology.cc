@@ -40,11 +40,6 @@ constexpr std::string_view kSupportedOperators[] = {"map",
 bool is_keyed(const VertexSpec& vertex) { return engine::type_of_vertex(vertex).keyed; }
 bool is_join(const VertexSpec& vertex) { return engine::type_of_vertex(vertex).two_inputs; }
 
-bool changes_key(const VertexSpec& vertex, int decimals) {
-  if (vertex.type != "key_by" && vertex.type != "compute" && vertex.type != "select") return false;
-  return !engine::projection_of(vertex, vertex.input_schema(0, decimals)).value().key_slots.empty();
-}
-
 uint32_t columns_for(ByteSize row) {
   const uint64_t slots = (row.bytes + sizeof(int64_t) - 1) / sizeof(int64_t);
   return static_cast<uint32_t>(std::clamp<uint64_t>(slots, engine::row_slots(0), 60'000) - engine::row_slots(0));
@@ -299,6 +294,11 @@ class TopologyBuilder {
 };
 
 }  // namespace
+
+bool changes_key(const VertexSpec& vertex, int decimals) {
+  if (vertex.type != "key_by" && vertex.type != "compute" && vertex.type != "select") return false;
+  return !engine::projection_of(vertex, vertex.input_schema(0, decimals)).value().key_slots.empty();
+}
 
 uint32_t Subtopology::tasks_at(Time metadata) const {
   uint32_t most = 0;

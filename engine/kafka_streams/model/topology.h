@@ -130,6 +130,9 @@ struct Topology {
 /// Columns of a changelog row before the operator's state entry: the state's number, the key and the key's timer.
 constexpr uint32_t kEntryColumn = 3;
 
+/// Whether a stateless vertex gives its rows a new key.
+bool changes_key(const engine::VertexSpec& vertex, int decimals);
+
 /// Why Kafka Streams cannot run this vertex; nothing if it can.
 std::optional<std::string> refusal_of(const engine::VertexSpec& vertex, const StreamsConfig& config);
 

@@ -132,10 +132,8 @@ void FileClient::receive(NodeId from, const Message& reply) {
     return;
   }
   if (reads) return finish({.contents = reply.body});
-  if (request_.operation != FileOperation::kWrite) {
-    const std::vector<FileInfo> listed = decode<std::vector<FileInfo>>(reply.body).value();
-    files_.insert(files_.end(), listed.begin(), listed.end());
-  }
+  if (request_.operation != FileOperation::kWrite)
+    files_.append_range(decode<std::vector<FileInfo>>(reply.body).value());
   if (++successes_ == needed()) finish({.files = valid_copies(std::move(files_))});
 }
 

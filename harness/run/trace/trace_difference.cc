@@ -10,6 +10,7 @@
 #include <fstream>
 
 #include "base/escape.h"
+#include "base/text.h"
 #include "harness/run/trace/json_line.h"
 #include "wavetank/time.h"
 
@@ -96,12 +97,9 @@ std::string tell_trace_line(std::string_view line) {
   } else {
     what = step == "event" ? value_of(*fields, "event") : value_of(*fields, "now");
   }
-  for (const auto& [name, value] : *fields) {
-    bool told = false;
-    for (const std::string_view known : {"at_ns", "step", "at", "from", "to", "type", "event", "now"})
-      told |= name == known;
-    if (!told) what += fmt::format(" {}={}", name, value);
-  }
+  for (const auto& [name, value] : *fields)
+    if (!is_one_of(name, {"at_ns", "step", "at", "from", "to", "type", "event", "now"}))
+      what += fmt::format(" {}={}", name, value);
   return escape::terminal(fmt::format("{}  {}  {}", to_string(at, kTraceDecimals), where, what));
 }
 

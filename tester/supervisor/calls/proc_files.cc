@@ -10,6 +10,7 @@
 #include <sstream>
 
 #include "base/ranges.h"
+#include "base/text.h"
 #include "tester/supervisor/calls/handlers.h"
 #include "tester/supervisor/tracer/machine.h"
 
@@ -59,8 +60,7 @@ std::string steady_stat(const Family& family, pid_t pid) {
 
 std::string lines_with_labels(const std::string& real, std::initializer_list<const char*> labels) {
   std::string text;
-  std::istringstream lines(real);
-  for (std::string line; std::getline(lines, line);)
+  for (const std::string& line : lines_of(real))
     if (ranges::any_of(labels, [&](const char* label) { return line.starts_with(label); })) text += line + "\n";
   return text;
 }

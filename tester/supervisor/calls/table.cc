@@ -8,6 +8,7 @@
 #include <memory>
 #include <sstream>
 
+#include "base/text.h"
 #include "tester/supervisor/calls/handlers.h"
 #include "tester/supervisor/calls/libseccomp.h"
 
@@ -128,12 +129,10 @@ constexpr CallFamily kCallTable[] = {
 const std::map<long, Handler*>& call_handlers() {
   static const std::map<long, Handler*> handlers = [] {
     std::map<long, Handler*> all;
-    for (const CallFamily& family : kCallTable) {
-      std::istringstream names(family.names);
-      for (std::string name; names >> name;)
+    for (const CallFamily& family : kCallTable)
+      for (const std::string& name : words_of(family.names))
         if (const int number = libseccomp().syscall_resolve_name(name.c_str()); number >= 0)
           CHECK(all.emplace(number, family.handler).second, "{} is listed twice", name);
-    }
     return all;
   }();
   return handlers;

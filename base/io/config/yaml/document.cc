@@ -17,6 +17,7 @@
 #include "base/io/records/text/byte_stream.h"
 #include "base/limits.h"
 #include "base/ranges.h"
+#include "base/text.h"
 
 namespace wavetank::config {
 namespace {
@@ -245,15 +246,10 @@ class TreeBuilder final : public YAML::EventHandler {
 };
 
 std::vector<std::string> split_lines(std::string_view text) {
-  std::vector<std::string> lines;
   if (text.starts_with("\xEF\xBB\xBF")) text.remove_prefix(3);
-  while (!text.empty()) {
-    const size_t end = std::min(text.find('\n'), text.size());
-    std::string_view line = text.substr(0, end);
-    if (line.ends_with('\r')) line.remove_suffix(1);
-    lines.emplace_back(line);
-    text.remove_prefix(std::min(end + 1, text.size()));
-  }
+  std::vector<std::string> lines = lines_of(text);
+  for (std::string& line : lines)
+    if (line.ends_with('\r')) line.pop_back();
   return lines;
 }
 

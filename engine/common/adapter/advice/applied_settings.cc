@@ -9,6 +9,7 @@
 
 #include "base/enum_name.h"
 #include "base/ranges.h"
+#include "base/text.h"
 #include "engine/common/adapter/advice/setting_effects.h"
 #include "engine/common/adapter/advice/settings.h"
 #include "engine/common/adapter/spec/system.h"
@@ -45,11 +46,6 @@ constexpr AppliedSettings kSharedApplied[] = {
     {"kafka.* cluster.brokers cluster.replication", "broker silent-broker"},
 };
 
-std::vector<std::string> listed_words(std::string_view list) {
-  std::istringstream words{std::string(list)};
-  return {std::istream_iterator<std::string>(words), {}};
-}
-
 /// A count, or a number of milliseconds or bytes.
 std::optional<int64_t> magnitude_of(const std::string& value) {
   if (uint32_t count = 0; parse_option(value, count)) return count;
@@ -59,7 +55,7 @@ std::optional<int64_t> magnitude_of(const std::string& value) {
 }
 
 std::optional<int64_t> rank_in_row(const AppliedSettings& row, const std::string& value) {
-  const std::vector<std::string> order = listed_words(row.order);
+  const std::vector<std::string> order = words_of(row.order);
   const auto place = ranges::find_if(order, [&](const std::string& equals) {
     return ("," + equals + ",").find("," + value + ",") != std::string::npos;
   });
@@ -138,7 +134,7 @@ class GatedSettingList {
     const bool accepted = ranges::count(settings_.scenario().expect.accept, row.hazard) != 0;
     const std::optional<int64_t> rank = accepted ? std::nullopt : rank_in_row(row, value);
     if (settings_.model().is_product)
-      list.push_back({key, value, settings_.real_name(key), kind, rank, listed_words(row.failures)});
+      list.push_back({key, value, settings_.real_name(key), kind, rank, words_of(row.failures)});
     else if (kind == Kind::kGuarantee)
       list.push_back({key, value, "", kind, rank});
   }

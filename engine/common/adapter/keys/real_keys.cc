@@ -12,6 +12,8 @@
 
 #include "base/io/config/units.h"
 #include "base/ranges.h"
+#include "base/text.h"
+#include "base/trimmed.h"
 #include "engine/common/adapter/keys/alternatives.h"
 #include "wavetank/option.h"
 
@@ -20,25 +22,11 @@ namespace {
 
 using Text = std::optional<std::string>;
 
-std::vector<std::string_view> words_in(std::string_view text) {
-  std::vector<std::string_view> words;
-  while (!text.empty()) {
-    words.push_back(text.substr(0, text.find(' ')));
-    text.remove_prefix(std::min(text.size(), words.back().size() + 1));
-  }
-  return words;
-}
-
-std::string folded(std::string_view text) {
-  std::string lower;
-  for (const unsigned char c : text) lower += static_cast<char>(std::tolower(c));
-  lower.erase(lower.find_last_not_of(" \t") + 1);
-  return lower.erase(0, lower.find_first_not_of(" \t"));
-}
+std::string folded(std::string_view text) { return lower_case(trimmed(text)); }
 
 /// `direction` is '>' for a real value and '<' for a scenario's.
 Text special_value(const RealKey& key, std::string_view value, char direction) {
-  for (const std::string_view word : words_in(key.words)) {
+  for (const std::string_view word : words_of(key.words)) {
     const size_t sign = word.find_first_of("=<>");
     std::string_view from = word.substr(0, sign);
     std::string_view to = word.substr(sign + 1);
@@ -100,10 +88,10 @@ std::string expected_value(const RealKey& key) {
                                     "a factor from 1 to 100",
                                     "a number from 0 to 1",
                                     "a name"};
-  std::vector<std::string_view> choices;
-  for (const std::string_view word : words_in(key.words))
+  std::vector<std::string> choices;
+  for (const std::string_view word : words_of(key.words))
     if (const size_t sign = word.find('='); key.form == Form::kWord && sign != std::string_view::npos)
-      choices.push_back(word.substr(0, sign));
+      choices.emplace_back(word.substr(0, sign));
   return fmt::format("{}{}", kForms[static_cast<size_t>(key.form)], fmt::join(choices, ", "));
 }
 
@@ -114,7 +102,7 @@ std::pair<int, int> version_numbers(const std::string& version) {
 
 std::string name_in(const RealKey& key, const RealContext& context) {
   const bool earlier = !key.since.empty() && version_numbers(context.version) < version_numbers(std::string(key.since));
-  return std::string(earlier ? words_in(key.also).front() : key.real);
+  return earlier ? words_of(key.also).front() : std::string(key.real);
 }
 
 bool stands_for(const RealKey& row, std::string_view key, const RealContext& context) {
@@ -131,7 +119,7 @@ std::vector<std::string> RealKey::names() const {
   // Kafka Streams passes a client's setting on with or without the client's prefix.
   if (real.starts_with("consumer.")) all.insert(all.begin(), "main." + all.front());
   if (real.starts_with("consumer.") || real.starts_with("producer.")) all.emplace_back(real.substr(real.find('.') + 1));
-  for (const std::string_view name : words_in(also)) all.emplace_back(name);
+  for (const std::string& name : words_of(also)) all.push_back(name);
   return all;
 }
 

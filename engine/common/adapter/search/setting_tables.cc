@@ -6,6 +6,8 @@
 #include <string>
 #include <vector>
 
+#include "base/text.h"
+
 namespace wavetank::adapter {
 namespace {
 
@@ -97,20 +99,13 @@ constexpr SettingRow kStream[] = {
     {"workload.value_min", "2"},
 };
 
-std::vector<std::string> alternatives(const char* text) {
-  std::vector<std::string> parts;
-  std::istringstream rest(text);
-  for (std::string part; std::getline(rest, part, '|');) parts.push_back(part);
-  return parts;
-}
-
 }  // namespace
 
 void add_settings(std::span<const SettingRow> rows, const std::vector<SettingRatio>& ratios,
                   harness::search::SearchSpace& space) {
   for (const SettingRow& row : rows)
-    for (const std::string& key : alternatives(row.keys))
-      space.rules.push_back({key, alternatives(row.values), row.percent, row.reason});
+    for (const std::string& key : wavetank::words_of(row.keys, "|"))
+      space.rules.push_back({key, wavetank::words_of(row.values, "|"), row.percent, row.reason});
   space.ratios.insert(space.ratios.end(), ratios.begin(), ratios.end());
 }
 

@@ -1,6 +1,7 @@
 // Recursive descent with the precedence of SQL: or, and, not, comparisons, + -, * / %, unary minus.
 #include <fmt/format.h>
 
+#include "base/text.h"
 #include "engine/common/model/expression/syntax.h"
 #include "engine/common/model/expression/tokens.h"
 #include "engine/common/model/expression/typing.h"
@@ -18,12 +19,6 @@ size_t term_count(const Term& term) {
   size_t count = 1;
   for (const Term& operand : term.operands) count += term_count(operand);
   return count;
-}
-
-std::string lower_case(std::string text) {
-  for (char& c : text)
-    if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
-  return text;
 }
 
 /// After the first error it skips to the end, so that every loop stops and that error is the one reported.

@@ -6,6 +6,8 @@
 #include <set>
 #include <span>
 
+#include "base/ranges.h"
+
 namespace wavetank::oracle {
 namespace {
 
@@ -39,8 +41,6 @@ void for_each_cell(const OutputEvidence& output, Judge judge) {
   }
 }
 
-bool contains(RowSpan rows, const OutputRow& row) { return std::find(rows.begin(), rows.end(), row) != rows.end(); }
-
 uint64_t content_of(RowSpan rows) {
   uint64_t sum = 0;
   for (const OutputRow& row : rows) sum += row.fingerprint;
@@ -53,7 +53,7 @@ class AtLeastOnce {
 
   void judge(RowSpan expected, RowSpan committed) {
     for (const OutputRow& row : expected)
-      if (!contains(committed, row)) judge_without(row, expected, committed);
+      if (!ranges::contains(committed, row)) judge_without(row, expected, committed);
   }
   GuaranteeBreach breach;
 
@@ -64,7 +64,7 @@ class AtLeastOnce {
     bool undecided = false;
     if (content_of(committed) == content_of(expected) && committed.size() > expected.size()) return;
     for (const OutputRow& candidate : committed) {
-      if (contains(expected, candidate)) continue;
+      if (ranges::contains(expected, candidate)) continue;
       RowMismatch mismatch = compare_contents(output_, row, candidate);
       if (mismatch.kind == MismatchKind::kCounted) return;
       undecided |= mismatch.undecided;
@@ -90,7 +90,7 @@ class AtMostOnce {
       const auto place = std::find(open.begin(), open.end(), row);
       if (place != open.end())
         open.erase(place);
-      else if (contains(expected, row))
+      else if (ranges::contains(expected, row))
         breach.mismatches.push_back({MismatchKind::kDoubled, {}, row});
       else
         others.push_back(row);
@@ -129,12 +129,12 @@ OutputEvidence last_rows(const OutputEvidence& output) {
     // Equal rows overwrite each other.
     std::vector<OutputRow> distinct;
     for (const OutputRow& row : expected)
-      if (!contains(distinct, row)) distinct.push_back(row);
+      if (!ranges::contains(distinct, row)) distinct.push_back(row);
     last.expected.insert(last.expected.end(), distinct.begin(), distinct.end());
     if (committed.empty()) return;
     if (distinct.size() > 1)
       for (const OutputRow& row : distinct)
-        if (row != committed.back() && contains(committed, row)) last.committed.push_back(row);
+        if (row != committed.back() && ranges::contains(committed, row)) last.committed.push_back(row);
     last.committed.push_back(committed.back());
   });
   return last;

@@ -15,6 +15,7 @@
 #include "engine/common/model/operators/lookup.h"
 #include "engine/common/model/operators/sink.h"
 #include "engine/flink/adapter/evidence/plan_history.h"
+#include "engine/flink/adapter/reader/lints.h"
 #include "engine/flink/adapter/report/unassigned_sources.h"
 #include "engine/flink/adapter/spec/spec.h"
 #include "engine/flink/adapter/verdict/covered_input.h"
@@ -215,12 +216,6 @@ std::string other_stall(const faults::History& history, const adapter::ResultWai
                      : fmt::format("the wait for the next checkpoint took {}", for_people(length));
 }
 
-bool has_transactions(const engine::JobSpec& job) {
-  return ranges::any_of(job.vertices, [](const engine::VertexSpec& vertex) {
-    return vertex.kind == engine::VertexKind::kSink && engine::is_transactional(vertex);
-  });
-}
-
 /// The retries of lookups and functions in an interval, if they span a notable part of it; else "".
 std::string retries_text(const adapter::Deployment& deployment, const faults::History& outline, Time from, Time until) {
   uint64_t retries = 0;
@@ -264,7 +259,7 @@ std::string stall_cause(const adapter::Deployment& deployment, const faults::His
     if (std::string retries = retries_text(deployment, history.outline(), released, wait.until); !retries.empty())
       causes.push_back(std::move(retries));
   // Without transactions, no result waits for a checkpoint.
-  const bool commits = has_transactions(deployment.job);
+  const bool commits = has_transactional_sink(deployment.job);
   if (job.checkpoint_failed() || (commits && job.checkpoints().length > std::max(notable, kRoutineDelay)))
     causes.push_back(job.checkpoints().text);
   if (job.down().length > 0_s) causes.push_back(job.down().text);
