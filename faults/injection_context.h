@@ -4,7 +4,6 @@
 
 #include <optional>
 #include <utility>
-#include <vector>
 
 #include "faults/fault_timer.h"
 #include "faults/history.h"

@@ -2,7 +2,6 @@
 #include "faults/reach.h"
 
 #include <string>
-#include <utility>
 
 #include "base/ranges.h"
 #include "faults/load_faults.h"

@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <map>
 #include <optional>
-#include <set>
 
 #include "base/ranges.h"
 #include "faults/shutdown_signals.h"

@@ -2,7 +2,6 @@
 #include "harness/result.h"
 
 #include <algorithm>
-#include <sstream>
 
 #include "base/ranges.h"
 #include "base/text.h"

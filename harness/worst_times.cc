@@ -1,7 +1,6 @@
 // A scenario's statistics cover its own runs, even those that a large suite does not keep.
 #include "harness/worst_times.h"
 
-#include <algorithm>
 #include <utility>
 
 #include "base/ranges.h"

@@ -1,8 +1,6 @@
 // How actors get cores and mailboxes are emptied.
 #include "sim/nodes.h"
 
-#include <utility>
-
 #include "base/check.h"
 
 namespace wavetank::sim {

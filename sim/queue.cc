@@ -7,8 +7,6 @@
 #include <span>
 #include <utility>
 
-#include "base/check.h"
-
 namespace wavetank::sim {
 
 namespace {

@@ -12,8 +12,6 @@
 #include "engine/common/adapter/keys/real_keys.h"
 #include "engine/common/model/job/plan.h"
 #include "engine/common/model/operators/log_sink.h"
-#include "engine/flink/adapter/reader/lints.h"
-#include "engine/flink/adapter/spec/spec.h"
 #include "tuning/safety.h"
 #include "wavetank/option.h"
 

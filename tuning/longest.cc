@@ -4,12 +4,10 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include <algorithm>
 #include <optional>
 #include <set>
 
 #include "engine/common/adapter/run/stream_system.h"
-#include "engine/flink/adapter/spec/spec.h"
 #include "tuning/measure/job.h"
 #include "tuning/measure/metrics.h"
 

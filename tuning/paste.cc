@@ -12,7 +12,6 @@
 #include "base/text.h"
 #include "engine/common/adapter/advice/settings.h"
 #include "engine/common/model/operators/log_sink.h"
-#include "engine/flink/adapter/reader/lints.h"
 #include "harness/reader/without_effect.h"
 #include "tuning/measure/job.h"
 #include "tuning/safety.h"

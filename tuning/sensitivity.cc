@@ -2,9 +2,7 @@
 #include "tuning/sensitivity.h"
 
 #include <algorithm>
-#include <cmath>
 #include <optional>
-#include <string>
 #include <utility>
 
 #include "base/ranges.h"

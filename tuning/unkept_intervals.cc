@@ -3,8 +3,6 @@
 
 #include <fmt/format.h>
 
-#include <cmath>
-
 #include "engine/common/adapter/spec/machines.h"
 #include "reports/results/tuning/figure_text.h"
 #include "tuning/measure/job.h"

@@ -10,7 +10,6 @@
 #include <iterator>
 
 #include "engine/common/model/job/plan.h"
-#include "engine/flink/adapter/spec/spec.h"
 #include "harness/suite/failure_model.h"
 #include "tuning/closed_forms.h"
 #include "tuning/measure/job.h"

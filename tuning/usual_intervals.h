@@ -3,7 +3,6 @@
 
 #include <string>
 
-#include "engine/flink/adapter/spec/spec.h"
 #include "tuning/tune.h"
 
 namespace wavetank::tuning {

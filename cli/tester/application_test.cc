@@ -17,7 +17,6 @@
 #include "cli/tester/real_search.h"
 #include "harness/reader/name.h"
 #include "harness/suite/retrial.h"
-#include "harness/suite/verdict.h"
 #include "tester/application/duplicated_input.h"
 #include "tester/application/known_failures.h"
 #include "tester/real_keys.h"

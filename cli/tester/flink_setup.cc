@@ -6,7 +6,6 @@
 #include <algorithm>
 
 #include "base/escape.h"
-#include "cli/common/commands.h"
 #include "cli/common/output.h"
 #include "cli/tester/real_runs.h"
 #include "tester/flink/engine.h"

@@ -2,11 +2,9 @@
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
-#include <filesystem>
 
 #include "base/calendar.h"
 #include "base/check.h"
-#include "base/escape.h"
 #include "base/ranges.h"
 #include "base/text.h"
 #include "cli/common/build.h"
@@ -14,18 +12,15 @@
 #include "cli/common/date.h"
 #include "cli/common/files.h"
 #include "cli/common/plan.h"
-#include "cli/common/run_one.h"
 #include "cli/tester/application_test.h"
 #include "cli/tester/commands.h"
 #include "cli/tester/real_runs.h"
 #include "cli/tester/record_command.h"
 #include "harness/reader/reader.h"
-#include "harness/suite/retrial.h"
 #include "harness/suite/verdict.h"
 #include "tester/application/known_failures.h"
 #include "tester/application/without_kafka.h"
 #include "tester/judge/judge.h"
-#include "tester/real_keys.h"
 #include "tester/record/file.h"
 #include "tester/record/gzip_file.h"
 #include "tester/run/model_jobs.h"

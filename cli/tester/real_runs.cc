@@ -14,7 +14,6 @@
 #include <tuple>
 
 #include "base/escape.h"
-#include "base/io/output_file.h"
 #include "base/io/programs.h"
 #include "base/ranges.h"
 #include "base/text.h"
@@ -35,7 +34,6 @@
 #include "reports/answers/search_document.h"
 #include "reports/answers/terminal.h"
 #include "reports/gate/baseline.h"
-#include "reports/text/terminal_style.h"
 #include "reports/text/words.h"
 #include "reports/verdict/verdict.h"
 #include "tester/application/duplicated_input.h"
@@ -46,7 +44,6 @@
 #include "tester/real_keys.h"
 #include "tester/record/file.h"
 #include "tester/reference/keeper.h"
-#include "tester/run/host_facts.h"
 #include "tester/run/kept_brokers.h"
 #include "tester/run/model_jobs.h"
 #include "tester/run/preparation.h"

@@ -3,8 +3,6 @@
 
 #include <deque>
 #include <memory>
-#include <string_view>
-#include <vector>
 
 #include "engine/common/adapter/advice/adviser.h"
 #include "engine/common/adapter/spec/traits.h"

@@ -34,7 +34,6 @@
 #include "harness/run/trace/anchor.h"
 #include "harness/run/trace/engine_steps.h"
 #include "harness/run/trace/overview.h"
-#include "harness/run/trace/rare_states.h"
 #include "wavetank/system.h"
 
 namespace wavetank::harness {

@@ -2,8 +2,6 @@
 #include "harness/run/phased_faults.h"
 
 #include <algorithm>
-#include <string>
-#include <vector>
 
 #include "base/ranges.h"
 #include "faults/cycle_wait.h"

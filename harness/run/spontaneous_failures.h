@@ -1,7 +1,6 @@
 // The invariant `undisturbed` for systems that name their failures by events.
 #pragma once
 
-#include <functional>
 #include <optional>
 #include <string>
 #include <vector>

@@ -15,7 +15,6 @@
 #include "harness/suite/run_key.h"
 #include "harness/suite/seed_plan.h"
 #include "harness/suite/verdict.h"
-#include "harness/suite/worst_phase.h"
 
 namespace wavetank::harness {
 namespace {

@@ -5,7 +5,6 @@
 #include <string>
 #include <vector>
 
-#include "harness/result.h"
 #include "harness/scenario.h"
 #include "harness/suite/what_if.h"
 

@@ -1,7 +1,6 @@
 // A scenario in its user's words.
 #pragma once
 
-#include "harness/result.h"
 #include "harness/scenario.h"
 
 namespace wavetank::harness {

@@ -14,7 +14,6 @@
 #include "harness/reader/vocabulary.h"
 #include "harness/reader/without_effect.h"
 #include "harness/run/accounting_check.h"
-#include "harness/run/standard_checks.h"
 #include "harness/suite/doubts.h"
 #include "harness/suite/failure_model.h"
 #include "harness/suite/order_statistics.h"

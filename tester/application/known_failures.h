@@ -5,7 +5,6 @@
 #include <vector>
 
 #include "harness/result.h"
-#include "tester/application/validation.h"
 #include "tester/spec/application.h"
 
 namespace wavetank::tester {

@@ -9,7 +9,6 @@
 #include "base/check.h"
 #include "base/escape.h"
 #include "base/ranges.h"
-#include "base/text.h"
 #include "faults/kafka_errors.h"
 #include "harness/reader/extends.h"
 #include "harness/reader/field_list.h"

@@ -2,7 +2,6 @@
 #include "tester/cause/paths.h"
 
 #include <algorithm>
-#include <tuple>
 
 #include "base/ranges.h"
 

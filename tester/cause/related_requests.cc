@@ -8,7 +8,6 @@
 #include "base/ranges.h"
 #include "tester/cause/lost_batches.h"
 #include "tester/cause/wording.h"
-#include "tester/proxy/protocol.h"
 
 namespace wavetank::tester {
 namespace {

@@ -4,8 +4,6 @@
 #include <algorithm>
 #include <tuple>
 
-#include "base/ranges.h"
-
 namespace wavetank::tester {
 namespace {
 

@@ -14,9 +14,7 @@
 #include <array>
 #include <cerrno>
 #include <cstdlib>
-#include <cstring>
 #include <deque>
-#include <filesystem>
 #include <map>
 #include <set>
 #include <span>

@@ -20,7 +20,6 @@
 
 #include "base/ranges.h"
 #include "tester/host/socket_faults.h"
-#include "tester/host/tcp_table.h"
 
 namespace wavetank::tester {
 namespace {

@@ -1,8 +1,6 @@
 // A fault delays input and then releases it at once. What that alone changes is not the fault's damage.
 #include "tester/judge/controls.h"
 
-#include <algorithm>
-
 #include "faults/waiver.h"
 #include "harness/run/assessment.h"
 

@@ -10,7 +10,6 @@
 #include <utility>
 
 #include "base/check.h"
-#include "base/escape.h"
 #include "base/ranges.h"
 #include "tester/outputs/deviation.h"
 #include "tester/outputs/reference.h"

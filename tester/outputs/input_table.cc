@@ -1,7 +1,6 @@
 // The index holds the input by value, so each view here inverts it once.
 #include "tester/outputs/input_table.h"
 
-#include <algorithm>
 #include <cctype>
 #include <cmath>
 

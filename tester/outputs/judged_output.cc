@@ -1,8 +1,6 @@
 // A name alone does not make a dead-letter topic: `dlt` also abbreviates other things.
 #include "tester/outputs/judged_output.h"
 
-#include <array>
-
 #include "base/ranges.h"
 #include "tester/outputs/mixed_versions.h"
 #include "tester/outputs/unlisted_outputs.h"

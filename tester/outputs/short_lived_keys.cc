@@ -3,9 +3,6 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
-#include <set>
-
 #include "base/counted.h"
 #include "tester/outputs/unlisted_outputs.h"
 #include "tester/samples/fields.h"

@@ -13,7 +13,6 @@
 #include "base/ranges.h"
 #include "tester/cause/wording.h"
 #include "tester/judge/waivers.h"
-#include "tester/outputs/verdict.h"
 #include "tester/progress/obstacles.h"
 #include "tester/record/flow.h"
 #include "tester/record/operation.h"

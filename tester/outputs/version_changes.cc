@@ -9,7 +9,6 @@
 #include <map>
 #include <optional>
 
-#include "base/escape.h"
 #include "base/ranges.h"
 #include "tester/outputs/deviation.h"
 

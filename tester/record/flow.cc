@@ -2,7 +2,6 @@
 #include "tester/record/flow.h"
 
 #include <algorithm>
-#include <utility>
 #include <vector>
 
 #include "base/ranges.h"

@@ -11,7 +11,6 @@
 #include "base/text.h"
 #include "harness/reader/name.h"
 #include "harness/suite/verdict.h"
-#include "tester/application/pace.h"
 #include "tester/judge/judge.h"
 #include "tester/record/flow.h"
 #include "tester/reference/renewal.h"

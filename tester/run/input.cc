@@ -1,7 +1,6 @@
 // The producer is a client in the node `client-1`, so a fault on that node's links affects it.
 #include "tester/run/input.h"
 
-#include <algorithm>
 #include <map>
 #include <set>
 #include <tuple>

@@ -5,8 +5,6 @@
 #include <numeric>
 #include <utility>
 
-#include "base/ranges.h"
-
 namespace wavetank::tester {
 namespace {
 

@@ -7,7 +7,6 @@
 #include <nlohmann/json.hpp>
 #include <optional>
 
-#include "base/escape.h"
 #include "base/ranges.h"
 #include "base/text.h"
 #include "tester/samples/field_text.h"

@@ -6,13 +6,11 @@
 
 #include <algorithm>
 
-#include "base/counted.h"
 #include "base/ranges.h"
 #include "harness/coverage.h"
 #include "harness/reader/reader.h"
 #include "tester/run/machines.h"
 #include "tester/search/confirmation.h"
-#include "tester/search/control_runs.h"
 #include "tester/search/narrowing.h"
 #include "tester/search/trial_maker.h"
 #include "tester/search/trial_verdict.h"

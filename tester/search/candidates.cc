@@ -3,11 +3,9 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <tuple>
 
 #include "base/ranges.h"
-#include "tester/cause/known_patterns.h"
 #include "tester/judge/judge.h"
 #include "tester/search/campaign.h"
 

@@ -5,7 +5,6 @@
 #include "faults/waiver.h"
 #include "harness/run/assessment.h"
 #include "tester/application/learning.h"
-#include "tester/judge/judge.h"
 #include "tester/search/adapter.h"
 #include "tester/search/confirmation.h"
 #include "wavetank/system.h"

@@ -1,6 +1,5 @@
 // What a program's links get besides the faults of their steps: a silent death, and a row for each link that the
 // fault-free runs cannot show.
-#include <fmt/format.h>
 
 #include "base/ranges.h"
 #include "faults/forget_connections.h"

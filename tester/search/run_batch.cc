@@ -13,7 +13,6 @@
 #include "tester/run/problems.h"
 #include "tester/search/adapter.h"
 #include "tester/spec/versions.h"
-#include "tester/supervisor/api/supervisor.h"
 
 namespace wavetank::tester {
 namespace {

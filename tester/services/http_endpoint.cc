@@ -1,7 +1,6 @@
 // The endpoint runs on the loop, behind the relay.
 #include "tester/services/http_endpoint.h"
 
-#include <algorithm>
 #include <map>
 
 #include "base/ranges.h"

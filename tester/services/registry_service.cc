@@ -3,8 +3,6 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
-
 #include "base/escape.h"
 #include "base/io/records/schema_registry.h"
 #include "tester/samples/initial_registry.h"

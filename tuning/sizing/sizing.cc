@@ -8,7 +8,6 @@
 #include <cmath>
 
 #include "base/ranges.h"
-#include "reports/results/tuning/figure_text.h"
 #include "tuning/measure/job.h"
 #include "tuning/measure/pauses.h"
 #include "tuning/setup_settings.h"

@@ -1,7 +1,6 @@
 // Maps are merged and lists are appended, with the exceptions of the Compose Specification's "Merge and override".
 #include "base/io/config/compose_merge.h"
 
-#include <functional>
 #include <utility>
 
 #include "base/io/config/resource.h"

@@ -12,7 +12,6 @@
 #include "base/io/records/deadline.h"
 #include "base/io/records/descriptor.h"
 #include "base/io/records/kafka_properties.h"
-#include "base/ranges.h"
 
 namespace wavetank::records {
 namespace {

@@ -2,7 +2,6 @@
 // Retriable errors are retried until KafkaOptions::timeout.
 #pragma once
 
-#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <memory>

@@ -1,5 +1,4 @@
 // Records of Kinesis, as `aws kinesis get-records` prints them and as Lambda and Firehose pass them on.
-#include <algorithm>
 
 #include "base/io/records/base64.h"
 #include "base/io/records/json_tree.h"

@@ -9,7 +9,6 @@
 #include <vector>
 
 #include "engine/common/model/log/messages.h"
-#include "wavetank/codec.h"
 
 namespace wavetank::active_replicas {
 

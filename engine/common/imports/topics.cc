@@ -4,11 +4,9 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cmath>
 #include <cstdint>
 #include <utility>
 
-#include "base/escape.h"
 #include "base/io/config/remaining.h"
 #include "base/io/config/units.h"
 #include "base/ranges.h"

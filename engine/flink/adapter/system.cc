@@ -18,7 +18,6 @@
 #include "engine/flink/adapter/copies/invariants.h"
 #include "engine/flink/adapter/invariants/invariants.h"
 #include "engine/flink/adapter/reader/checkpoint_costs.h"
-#include "engine/flink/adapter/reader/lints.h"
 #include "engine/flink/adapter/run/engine.h"
 #include "engine/flink/adapter/run/traits.h"
 #include "engine/flink/adapter/spec/copy_roster.h"

@@ -10,7 +10,6 @@
 #include "engine/common/imports/rounding.h"
 #include "engine/common/model/config.h"
 #include "engine/flink/imports/flink_text.h"
-#include "harness/scenario.h"
 
 namespace wavetank::imports {
 namespace {

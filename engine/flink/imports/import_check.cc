@@ -12,7 +12,6 @@
 #include "engine/flink/adapter/reader/state_size.h"
 #include "engine/flink/adapter/reader/utilisation.h"
 #include "engine/flink/adapter/spec/observed_checkpoints.h"
-#include "engine/flink/adapter/spec/spec.h"
 #include "engine/flink/imports/usual_checkpoint.h"
 #include "harness/run/run.h"
 #include "harness/suite/suite.h"

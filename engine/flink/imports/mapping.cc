@@ -8,7 +8,6 @@
 #include <cmath>
 
 #include "base/ranges.h"
-#include "base/text.h"
 #include "engine/common/adapter/advice/production_defaults.h"
 #include "engine/common/adapter/advice/settings.h"
 #include "engine/common/all_systems.h"
@@ -16,18 +15,14 @@
 #include "engine/common/imports/rounding.h"
 #include "engine/common/model/operators/keyed_types.h"
 #include "engine/common/model/operators/log_sink.h"
-#include "engine/flink/adapter/reader/lints.h"
 #include "engine/flink/adapter/reader/utilisation.h"
-#include "engine/flink/adapter/spec/spec.h"
 #include "engine/flink/imports/cluster.h"
 #include "engine/flink/imports/connectors.h"
 #include "engine/flink/imports/failures.h"
 #include "engine/flink/imports/flink_files.h"
 #include "engine/flink/imports/operator_settings.h"
-#include "engine/flink/imports/sink_mode.h"
 #include "engine/flink/imports/usual_checkpoint.h"
 #include "harness/reader/name.h"
-#include "harness/reader/reader.h"
 #include "harness/remedies.h"
 
 namespace wavetank::imports {

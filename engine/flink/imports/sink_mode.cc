@@ -2,11 +2,7 @@
 // legacy sink shows nothing, because it can commit without a committer.
 #include "engine/flink/imports/sink_mode.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
-#include <array>
-#include <map>
 #include <optional>
 #include <string_view>
 

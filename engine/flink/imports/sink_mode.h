@@ -2,10 +2,8 @@
 #pragma once
 
 #include <string>
-#include <vector>
 
 #include "engine/common/imports/choices.h"
-#include "engine/common/imports/importer.h"
 #include "engine/flink/imports/flink_job.h"
 
 namespace wavetank::imports {

@@ -1,8 +1,6 @@
 // The prefixes are those that spring_clients.cc and quarkus.cc read.
 #include "engine/kafka/imports/client_lines.h"
 
-#include <algorithm>
-
 #include "base/text.h"
 #include "engine/kafka/imports/clients.h"
 

@@ -1,7 +1,6 @@
 // The steps of a poll: metadata, rebalance, automatic commit, positions, records.
 #include "engine/kafka_consumer/model/consumer.h"
 
-#include <algorithm>
 #include <utility>
 
 namespace wavetank::kafka_consumer {

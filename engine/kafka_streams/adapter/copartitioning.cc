@@ -9,7 +9,6 @@
 #include "base/ranges.h"
 #include "engine/common/adapter/spec/caveats.h"
 #include "engine/common/model/operators/log_source.h"
-#include "engine/common/model/operators/projection.h"
 #include "engine/kafka_streams/adapter/caveats.h"
 
 namespace wavetank::kafka_streams {

@@ -7,7 +7,6 @@
 
 #include "engine/kafka/model/protocol/events.h"
 #include "engine/kafka/model/protocol/request.h"
-#include "engine/kafka_streams/model/events.h"
 #include "engine/kafka_streams/model/group_client.h"
 
 namespace wavetank::kafka_streams {

@@ -7,7 +7,6 @@
 #include <map>
 
 #include "base/ranges.h"
-#include "engine/common/adapter/deployment/deployment.h"
 #include "engine/common/model/operators/keyed_types.h"
 #include "engine/common/oracle/reference/ways.h"
 

@@ -3,7 +3,6 @@
 
 #include "base/ranges.h"
 #include "engine/kafka_streams/model/events.h"
-#include "engine/kafka_streams/model/process.h"
 #include "engine/kafka_streams/model/weights.h"
 
 namespace wavetank::kafka_streams {

@@ -3,7 +3,6 @@
 
 #include <fmt/format.h>
 
-#include "base/ranges.h"
 #include "engine/common/model/kafka_config.h"
 #include "engine/kafka_streams/model/events.h"
 

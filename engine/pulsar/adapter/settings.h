@@ -1,7 +1,6 @@
 // The settings of `system: pulsar`, their YAML keys and their validation.
 #pragma once
 
-#include <string>
 #include <vector>
 
 #include "engine/pulsar/model/broker_connection.h"

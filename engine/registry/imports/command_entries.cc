@@ -8,7 +8,6 @@
 #include "base/io/secrets/names.h"
 #include "base/ranges.h"
 #include "base/text.h"
-#include "engine/registry/imports/key_secrecy.h"
 
 namespace wavetank::imports {
 namespace {

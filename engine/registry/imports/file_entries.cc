@@ -22,7 +22,6 @@
 #include "engine/flink/imports/flink_files.h"
 #include "engine/kafka/imports/clients.h"
 #include "engine/registry/imports/command_entries.h"
-#include "engine/registry/imports/key_secrecy.h"
 #include "engine/registry/imports/sql_entries.h"
 #include "harness/reader/document.h"
 

@@ -4,7 +4,6 @@
 #include <fmt/format.h>
 
 #include <filesystem>
-#include <set>
 
 #include "base/escape.h"
 #include "base/io/config/flink_jobs.h"

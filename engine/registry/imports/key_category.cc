@@ -8,14 +8,12 @@
 
 #include <algorithm>
 #include <optional>
-#include <span>
 
 #include "base/io/config/remaining.h"
 #include "base/io/secrets/names.h"
 #include "base/ranges.h"
 #include "base/text.h"
 #include "engine/registry/imports/chosen_names.h"
-#include "engine/registry/imports/key_secrecy.h"
 
 namespace wavetank::imports {
 namespace {

@@ -1,7 +1,6 @@
 // Whether a key is simulated follows from the importer's choices, which name the places that they came from.
 #include "engine/registry/imports/linked_keys.h"
 
-#include <fmt/format.h>
 #include <fnmatch.h>
 
 #include <algorithm>

@@ -7,7 +7,6 @@
 #include <array>
 
 #include "base/ranges.h"
-#include "engine/spark/model/events.h"
 
 namespace wavetank::spark {
 namespace {

@@ -1,5 +1,4 @@
 // The state store's background task: snapshots bound the deltas that a recovery reads.
-#include <algorithm>
 
 #include "base/ranges.h"
 #include "engine/spark/model/events.h"

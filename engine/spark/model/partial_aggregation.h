@@ -6,7 +6,6 @@
 
 #include "engine/common/model/record/batch.h"
 #include "engine/spark/model/stages.h"
-#include "wavetank/option.h"
 
 namespace wavetank::spark {
 

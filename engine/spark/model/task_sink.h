@@ -1,7 +1,6 @@
 // TaskSink: how one attempt of a task writes its rows to a sink.
 #pragma once
 
-#include <optional>
 #include <vector>
 
 #include "engine/common/model/record/batch.h"

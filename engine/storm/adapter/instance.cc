@@ -5,7 +5,6 @@
 #include <set>
 
 #include "base/ranges.h"
-#include "engine/common/adapter/invariants/building.h"
 #include "engine/common/adapter/run/pipeline_run.h"
 #include "engine/common/adapter/scale/scale.h"
 #include "engine/common/adapter/spec/caveats.h"
@@ -18,7 +17,6 @@
 #include "engine/storm/adapter/system.h"
 #include "engine/storm/adapter/verdict.h"
 #include "engine/storm/model/events.h"
-#include "engine/storm/model/scheduler.h"
 #include "harness/run/named_invariants.h"
 #include "harness/run/spontaneous_failures.h"
 

@@ -1,7 +1,6 @@
 // The stateless bolt, the windowed bolt and the acker.
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <utility>
 
 #include "base/ranges.h"

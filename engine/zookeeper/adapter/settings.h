@@ -2,7 +2,6 @@
 #pragma once
 
 #include <string>
-#include <vector>
 
 #include "engine/zookeeper/adapter/ensemble.h"
 #include "engine/zookeeper/model/application.h"

@@ -4,7 +4,6 @@
 
 #include <vector>
 
-#include "engine/zookeeper/model/contender.h"
 #include "engine/zookeeper/model/events.h"
 #include "engine/zookeeper/model/session.h"
 

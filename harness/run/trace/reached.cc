@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <bit>
-#include <map>
 
 #include "base/ranges.h"
 #include "faults/timeline.h"

@@ -11,7 +11,6 @@
 #include "base/ranges.h"
 #include "base/text.h"
 #include "tester/cause/known_patterns.h"
-#include "tester/flink/analysis/events.h"
 #include "tester/kafka/causes/patterns.h"
 
 namespace wavetank::tester {

@@ -8,7 +8,6 @@
 
 #include "base/text.h"
 #include "tester/flink/analysis/events.h"
-#include "tester/flink/cluster.h"
 #include "tester/flink/job.h"
 #include "tester/flink/plan.h"
 

@@ -7,7 +7,6 @@
 
 #include "base/ranges.h"
 #include "harness/reader/fault_text.h"
-#include "tester/judge/judge.h"
 #include "tester/search/control_runs.h"
 
 namespace wavetank::tester {

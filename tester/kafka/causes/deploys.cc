@@ -1,7 +1,6 @@
 // A program that never asks for its offsets commits them only for monitoring, and may rightly read from below them.
 #include "tester/kafka/causes/deploys.h"
 
-#include <algorithm>
 #include <set>
 
 #include "tester/record/analysis.h"

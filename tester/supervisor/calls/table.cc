@@ -6,7 +6,6 @@
 #include <sys/syscall.h>
 
 #include <memory>
-#include <sstream>
 
 #include "base/text.h"
 #include "tester/supervisor/calls/handlers.h"

@@ -6,7 +6,6 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <utility>
 
 #include "base/io/descriptor.h"
 #include "tester/supervisor/api/failure.h"

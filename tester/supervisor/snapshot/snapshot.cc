@@ -5,8 +5,6 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include <algorithm>
-
 #include "tester/supervisor/snapshot/injection.h"
 #include "tester/supervisor/snapshot/refusal.h"
 

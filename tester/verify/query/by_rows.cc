@@ -1,7 +1,6 @@
 // Verification against rows from a query or from a file.
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <deque>
 
 #include "base/io/records/database.h"

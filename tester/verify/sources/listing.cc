@@ -4,8 +4,6 @@
 #include <fmt/format.h>
 #include <fnmatch.h>
 
-#include <algorithm>
-#include <cstring>
 #include <filesystem>
 #include <map>
 #include <set>

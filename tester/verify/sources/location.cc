@@ -3,8 +3,6 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
-
 #include "base/io/records/database.h"
 #include "base/io/records/json_splitter.h"
 #include "base/io/records/json_tree.h"

@@ -8,16 +8,13 @@
 #include "base/io/records/cells.h"
 #include "base/io/records/database.h"
 #include "base/io/records/kafka.h"
-#include "base/io/secrets/url.h"
 #include "base/ranges.h"
 #include "tester/verify/sources/data_errors.h"
-#include "tester/verify/sources/file_names.h"
 
 namespace wavetank::verify {
 namespace {
 
 using records::Field;
-using records::invalid;
 
 constexpr uint64_t kProgressStep = 4096;
 

@@ -2,7 +2,6 @@
 #include <fmt/format.h>
 
 #include "base/escape.h"
-#include "base/io/records/kafka.h"
 #include "base/io/secrets/url.h"
 #include "tester/verify/sources/data_errors.h"
 #include "tester/verify/sources/file_names.h"

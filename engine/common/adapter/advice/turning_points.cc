@@ -7,7 +7,6 @@
 #include <algorithm>
 #include <limits>
 #include <optional>
-#include <string>
 
 #include "base/ranges.h"
 #include "engine/common/adapter/advice/settings.h"

@@ -7,7 +7,6 @@
 #include <algorithm>
 #include <filesystem>
 #include <iterator>
-#include <string>
 #include <string_view>
 #include <utility>
 
@@ -30,7 +29,6 @@
 #include "engine/kafka/model/controller_server.h"
 #include "engine/kafka/model/log_server.h"
 #include "harness/reader/document.h"
-#include "harness/reader/problem.h"
 #include "harness/scenario.h"
 
 namespace wavetank::adapter {

@@ -9,7 +9,6 @@
 #include "engine/common/model/kafka_config.h"
 #include "engine/kafka/adapter/replication/log.h"
 #include "harness/reader/reading.h"
-#include "harness/reader/roster.h"
 
 namespace wavetank::adapter {
 namespace {

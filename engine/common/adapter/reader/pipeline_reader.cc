@@ -17,7 +17,6 @@
 #include "engine/common/adapter/spec/fields.h"
 #include "engine/common/adapter/spec/scale.h"
 #include "engine/common/adapter/spec/skew.h"
-#include "engine/common/adapter/spec/spec.h"
 #include "engine/common/adapter/workload/column_reader.h"
 #include "engine/common/adapter/workload/load_changes.h"
 #include "engine/common/adapter/workload/partitioning.h"

@@ -3,8 +3,6 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
-
 #include "engine/common/adapter/run/pipeline_run.h"
 #include "faults/injector.h"
 #include "faults/load_faults.h"

@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <map>
 #include <optional>
-#include <vector>
 
 #include "engine/common/adapter/verdict/sent_input.h"
 #include "engine/common/model/checksums.h"

@@ -4,7 +4,6 @@
 #include <optional>
 #include <vector>
 
-#include "engine/common/adapter/run/steady_job.h"
 #include "engine/common/adapter/verdict/step_times.h"
 #include "harness/run/steady_run.h"
 

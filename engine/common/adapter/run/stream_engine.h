@@ -18,7 +18,6 @@
 #include "engine/common/model/operators/witness.h"
 #include "harness/run/extended_instance.h"
 #include "harness/run/simulation.h"
-#include "wavetank/system.h"
 
 namespace wavetank::adapter {
 

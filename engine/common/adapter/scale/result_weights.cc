@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <array>
 #include <bit>
-#include <cmath>
 
 #include "engine/common/adapter/scale/job_shape.h"
 #include "engine/common/adapter/spec/skew.h"

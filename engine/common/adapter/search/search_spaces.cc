@@ -7,7 +7,6 @@
 #include "engine/common/adapter/spec/spec.h"
 #include "engine/common/adapter/spec/system.h"
 #include "engine/common/adapter/spec/traits.h"
-#include "engine/common/model/job/plan.h"
 
 namespace wavetank::adapter {
 namespace {

@@ -1,10 +1,7 @@
 // The rows that all stream systems share, and how rows become rules.
 #include "engine/common/adapter/search/setting_tables.h"
 
-#include <span>
-#include <sstream>
 #include <string>
-#include <vector>
 
 #include "base/text.h"
 

@@ -12,7 +12,6 @@
 #include "engine/common/adapter/run/stream_system.h"
 #include "engine/common/adapter/search/stage_generator.h"
 #include "engine/common/adapter/spec/spec.h"
-#include "engine/common/model/job/plan.h"
 #include "engine/common/model/operators/registry.h"
 
 namespace wavetank::adapter {

@@ -2,7 +2,6 @@
 #include "engine/common/adapter/spec/fields.h"
 
 #include "base/enum_option.h"
-#include "engine/common/adapter/spec/spec.h"
 #include "harness/reader/field_builders.h"
 
 namespace wavetank::adapter {

@@ -6,7 +6,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "engine/common/model/job/plan.h"
 #include "engine/common/model/job/variants.h"
 
 namespace wavetank::adapter {

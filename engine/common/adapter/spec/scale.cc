@@ -3,7 +3,6 @@
 
 #include <fmt/format.h>
 
-#include "engine/common/adapter/spec/spec.h"
 #include "engine/common/model/operators/log_source.h"
 #include "engine/common/model/operators/registry.h"
 

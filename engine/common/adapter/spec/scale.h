@@ -7,8 +7,6 @@
 #include "base/limits.h"
 #include "engine/common/adapter/spec/spec.h"
 #include "engine/common/model/job/graph.h"
-#include "faults/plan.h"
-#include "harness/scenario.h"
 
 namespace wavetank::adapter {
 

@@ -12,7 +12,6 @@
 #include "base/ranges.h"
 #include "engine/common/adapter/scale/streams.h"
 #include "engine/common/adapter/verdict/committed_results.h"
-#include "engine/common/adapter/verdict/result_clock.h"
 #include "engine/common/model/events/events.h"
 #include "engine/common/model/kafka_config.h"
 #include "engine/common/oracle/reference/reference.h"

@@ -2,7 +2,6 @@
 #include "engine/common/adapter/verdict/gathering.h"
 
 #include <algorithm>
-#include <optional>
 #include <set>
 
 #include "base/calendar.h"

@@ -8,7 +8,6 @@
 #include "base/ranges.h"
 #include "engine/common/adapter/invariants/invariants.h"
 #include "engine/common/adapter/spec/guarantee.h"
-#include "engine/common/adapter/verdict/gathering.h"
 #include "engine/common/adapter/verdict/late_records.h"
 #include "engine/common/adapter/verdict/output_findings.h"
 #include "engine/common/adapter/verdict/sink_rows.h"

@@ -5,7 +5,6 @@
 #include <iterator>
 #include <string>
 #include <utility>
-#include <vector>
 
 #include "base/ranges.h"
 #include "engine/common/adapter/scale/job_shape.h"

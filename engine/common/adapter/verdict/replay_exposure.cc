@@ -4,7 +4,6 @@
 #include <fmt/format.h>
 
 #include <set>
-#include <string>
 
 #include "base/ranges.h"
 #include "engine/common/adapter/spec/guarantee.h"

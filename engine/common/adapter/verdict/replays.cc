@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <functional>
-#include <optional>
 
 #include "engine/common/model/operators/log_sink.h"
 #include "engine/common/model/operators/plain_sink.h"

@@ -5,7 +5,6 @@
 #include <set>
 #include <utility>
 
-#include "engine/common/adapter/spec/spec.h"
 #include "engine/common/model/operators/keyed_types.h"
 #include "engine/common/model/operators/log_source.h"
 

@@ -5,7 +5,6 @@
 
 #include "base/ranges.h"
 #include "engine/common/adapter/spec/skew.h"
-#include "engine/common/adapter/spec/spec.h"
 #include "engine/common/model/expression/typing.h"
 #include "engine/common/model/record/dictionary.h"
 #include "wavetank/decimal.h"

@@ -1,7 +1,6 @@
 // ColumnPlan: the `columns` of a workload, parsed: which are read from the file and how the others are computed.
 #pragma once
 
-#include <map>
 #include <optional>
 #include <string>
 #include <vector>

@@ -5,7 +5,6 @@
 
 #include "engine/common/adapter/spec/fields.h"
 #include "engine/common/adapter/spec/setting_text.h"
-#include "engine/common/adapter/spec/spec.h"
 #include "engine/common/adapter/workload/column_plan.h"
 
 namespace wavetank::adapter {

@@ -5,7 +5,6 @@
 #include <span>
 
 #include "base/check.h"
-#include "engine/common/adapter/spec/spec.h"
 #include "engine/common/adapter/workload/scaled_source.h"
 #include "engine/common/adapter/workload/table_source.h"
 #include "engine/common/adapter/workload/workload_source.h"

@@ -1,7 +1,6 @@
 // The coordinator's checkpoint core.
 #include "engine/common/model/checkpoint/pending.h"
 
-#include <algorithm>
 #include <utility>
 
 #include "base/ranges.h"

@@ -1,10 +1,6 @@
 // A member's elections: who leads, in which term, and for how long it may believe so.
 #include "engine/common/model/consensus/raft.h"
 
-#include <algorithm>
-
-#include "base/ranges.h"
-
 namespace wavetank::engine {
 namespace {
 

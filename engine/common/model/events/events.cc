@@ -6,7 +6,6 @@
 #include <array>
 #include <boost/mp11.hpp>
 
-#include "base/check.h"
 #include "base/ranges.h"
 
 namespace wavetank::engine {

@@ -1,8 +1,6 @@
 // Requests, retries and timeouts of a lookup, the order of its results, and its snapshots.
 #include "engine/common/model/operators/async_lookup.h"
 
-#include <algorithm>
-
 namespace wavetank::engine {
 namespace {
 

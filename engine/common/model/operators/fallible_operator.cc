@@ -1,8 +1,6 @@
 // What functions and lookups have in common.
 #include "engine/common/model/operators/fallible_operator.h"
 
-#include <algorithm>
-
 #include "base/ranges.h"
 #include "engine/common/model/operators/async_lookup.h"
 #include "engine/common/model/operators/function.h"

@@ -3,8 +3,6 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
-
 #include "base/ranges.h"
 #include "engine/common/model/expression/expression.h"
 #include "engine/common/model/operators/operator.h"

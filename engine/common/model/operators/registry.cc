@@ -1,7 +1,6 @@
 // The one table of vertex types.
 #include "engine/common/model/operators/registry.h"
 
-#include "base/check.h"
 #include "engine/common/model/operators/filter.h"
 #include "engine/common/model/operators/flat_map.h"
 #include "engine/common/model/operators/function.h"

@@ -3,10 +3,8 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <array>
 #include <span>
-#include <tuple>
 
 #include "base/calendar.h"
 #include "wavetank/hash.h"

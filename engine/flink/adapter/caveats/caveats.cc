@@ -21,7 +21,6 @@
 #include "engine/flink/adapter/reader/planned_load.h"
 #include "engine/flink/adapter/reader/utilisation.h"
 #include "engine/flink/adapter/spec/difference_names.h"
-#include "engine/flink/adapter/spec/spec.h"
 #include "engine/flink/model/roles/state_memory.h"
 
 namespace wavetank::flink {

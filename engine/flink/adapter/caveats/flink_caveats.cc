@@ -4,7 +4,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <optional>
 #include <set>
 #include <utility>
 
@@ -17,7 +16,6 @@
 #include "engine/flink/adapter/caveats/flink_exposure.h"
 #include "engine/flink/adapter/caveats/flink_network.h"
 #include "engine/flink/adapter/caveats/sampled_cost.h"
-#include "engine/flink/adapter/reader/lints.h"
 #include "engine/flink/adapter/spec/difference_names.h"
 #include "engine/flink/adapter/spec/spec.h"
 #include "harness/reader/defaults.h"

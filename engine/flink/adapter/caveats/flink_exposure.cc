@@ -7,7 +7,6 @@
 
 #include "base/ranges.h"
 #include "engine/flink/adapter/evidence/slot_waits.h"
-#include "engine/flink/adapter/spec/spec.h"
 #include "engine/flink/model/roles/unaligned_events.h"
 
 namespace wavetank::flink {

@@ -1,7 +1,6 @@
 // Retransmission after RFC 6298, and the throughput of TCP Reno. Newer loss recovery does better.
 #include "engine/flink/adapter/caveats/packet_loss.h"
 
-#include <algorithm>
 #include <cmath>
 
 #include "engine/common/adapter/scale/job_shape.h"

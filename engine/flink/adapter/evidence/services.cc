@@ -1,8 +1,6 @@
 // The table of services, and queries by their names.
 #include "engine/flink/adapter/evidence/services.h"
 
-#include <utility>
-
 namespace wavetank::flink {
 
 std::span<const ServiceDescription> service_descriptions() {

@@ -3,7 +3,6 @@
 
 #include <array>
 #include <map>
-#include <utility>
 #include <vector>
 
 #include "base/ranges.h"

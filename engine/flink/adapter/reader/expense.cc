@@ -7,7 +7,6 @@
 
 #include "engine/common/adapter/scale/job_shape.h"
 #include "engine/common/model/job/plan.h"
-#include "engine/flink/adapter/spec/spec.h"
 
 namespace wavetank::flink {
 namespace {

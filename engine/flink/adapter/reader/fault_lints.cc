@@ -8,7 +8,6 @@
 #include "engine/common/model/events/events.h"
 #include "engine/common/model/job/plan.h"
 #include "engine/flink/adapter/reader/lints.h"
-#include "engine/flink/adapter/spec/spec.h"
 #include "engine/flink/model/channel/messages.h"
 #include "harness/reader/review.h"
 

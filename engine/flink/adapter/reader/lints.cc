@@ -12,7 +12,6 @@
 #include "engine/common/model/operators/log_sink.h"
 #include "engine/flink/adapter/reader/planned_load.h"
 #include "engine/flink/adapter/reader/utilisation.h"
-#include "engine/flink/adapter/spec/spec.h"
 #include "harness/reader/review.h"
 
 namespace wavetank::flink {

@@ -12,7 +12,6 @@
 #include "engine/common/model/job/plan.h"
 #include "engine/flink/adapter/reader/lints.h"
 #include "engine/flink/adapter/spec/copy_roster.h"
-#include "engine/flink/adapter/spec/spec.h"
 #include "engine/flink/model/control/restart.h"
 #include "faults/pods.h"
 #include "harness/reader/review.h"

@@ -3,7 +3,6 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <cstdlib>
 #include <map>
 #include <tuple>
@@ -21,7 +20,6 @@
 #include "engine/flink/adapter/reader/lints.h"
 #include "engine/flink/adapter/reader/spill.h"
 #include "engine/flink/adapter/spec/copies.h"
-#include "engine/flink/adapter/spec/spec.h"
 #include "engine/flink/model/balancer/router.h"
 #include "engine/flink/model/roles/state_memory.h"
 

@@ -1,8 +1,6 @@
 // Chronicling: a finished run's history, its faults and its clients' logs become its chronicle.
 #pragma once
 
-#include <span>
-#include <string>
 #include <vector>
 
 #include "engine/flink/adapter/world/run_context.h"
@@ -10,7 +8,6 @@
 #include "faults/recovery.h"
 #include "harness/result.h"
 #include "harness/run_timeline.h"
-#include "wavetank/cluster.h"
 
 namespace wavetank::flink {
 

@@ -7,7 +7,6 @@
 
 #include "engine/flink/adapter/evidence/inputs.h"
 #include "engine/flink/adapter/world/run_context.h"
-#include "harness/run/trace/timeline.h"
 
 namespace wavetank::flink {
 

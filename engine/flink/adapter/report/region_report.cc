@@ -15,7 +15,6 @@
 #include "engine/common/model/job/variants.h"
 #include "engine/flink/adapter/evidence/plan_history.h"
 #include "engine/flink/adapter/spec/difference_names.h"
-#include "engine/flink/adapter/spec/spec.h"
 #include "engine/flink/model/control/region_events.h"
 #include "engine/flink/model/control/restart.h"
 #include "engine/flink/model/roles/vocabulary.h"

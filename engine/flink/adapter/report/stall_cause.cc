@@ -17,7 +17,6 @@
 #include "engine/flink/adapter/evidence/plan_history.h"
 #include "engine/flink/adapter/reader/lints.h"
 #include "engine/flink/adapter/report/unassigned_sources.h"
-#include "engine/flink/adapter/spec/spec.h"
 #include "engine/flink/adapter/verdict/covered_input.h"
 #include "faults/timeline.h"
 

@@ -5,7 +5,6 @@
 
 #include "base/ranges.h"
 #include "engine/common/adapter/invariants/invariants.h"
-#include "engine/common/adapter/spec/guarantee.h"
 #include "engine/common/adapter/verdict/output_findings.h"
 #include "engine/common/adapter/verdict/readings.h"
 #include "engine/common/model/kafka_config.h"

@@ -12,7 +12,6 @@
 #include "engine/flink/adapter/verdict/restore_probe.h"
 #include "engine/flink/adapter/verdict/setbacks.h"
 #include "engine/flink/adapter/world/run_context.h"
-#include "harness/run/trace/timeline.h"
 
 namespace wavetank::flink {
 

@@ -13,7 +13,6 @@
 #include "engine/common/adapter/spec/machines.h"
 #include "engine/common/model/operators/log_sink.h"
 #include "engine/common/model/operators/registry.h"
-#include "engine/flink/adapter/reader/lints.h"
 #include "engine/flink/adapter/spec/hazard_names.h"
 #include "faults/pods.h"
 #include "harness/reader/roster.h"

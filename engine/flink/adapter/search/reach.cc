@@ -13,7 +13,6 @@
 #include "engine/flink/adapter/search/motifs.h"
 #include "engine/flink/adapter/search/search.h"
 #include "engine/flink/adapter/spec/copies.h"
-#include "engine/flink/adapter/spec/spec.h"
 #include "engine/kafka/model/replication/events.h"
 #include "harness/reader/roster.h"
 #include "wavetank/system.h"

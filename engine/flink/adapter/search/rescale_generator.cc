@@ -7,7 +7,6 @@
 #include "engine/common/adapter/spec/plan_variants.h"
 #include "engine/common/model/job/variants.h"
 #include "engine/flink/adapter/spec/copies.h"
-#include "engine/flink/adapter/spec/spec.h"
 
 namespace wavetank::flink {
 namespace {

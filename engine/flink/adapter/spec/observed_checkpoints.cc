@@ -9,7 +9,6 @@
 #include "engine/common/adapter/scale/scale.h"
 #include "engine/common/adapter/spec/machines.h"
 #include "engine/common/model/checkpoint/compaction.h"
-#include "engine/common/model/job/plan.h"
 #include "engine/common/model/operators/registry.h"
 
 namespace wavetank::flink {

@@ -5,7 +5,6 @@
 #include <vector>
 
 #include "base/text.h"
-#include "engine/common/adapter/scale/job_shape.h"
 #include "engine/common/adapter/scale/scale.h"
 #include "engine/common/adapter/spec/machines.h"
 

@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <initializer_list>
 #include <map>
-#include <optional>
 
 #include "base/ranges.h"
 #include "engine/common/adapter/spec/machines.h"
@@ -25,7 +24,6 @@
 #include "engine/flink/adapter/reader/utilisation.h"
 #include "engine/flink/adapter/spec/copies.h"
 #include "engine/flink/adapter/spec/external_limits.h"
-#include "engine/flink/adapter/spec/spec.h"
 #include "engine/flink/adapter/verdict/declared_services.h"
 #include "engine/flink/model/control/adaptive_scheduler.h"
 #include "engine/flink/model/store/transfer.h"

@@ -2,7 +2,6 @@
 #include "engine/flink/adapter/verdict/covered_input.h"
 
 #include <algorithm>
-#include <set>
 #include <utility>
 
 #include "base/ranges.h"
@@ -12,7 +11,6 @@
 #include "engine/common/model/operators/lookup.h"
 #include "engine/common/model/operators/registry.h"
 #include "engine/common/oracle/reference/ways.h"
-#include "engine/flink/adapter/spec/spec.h"
 #include "engine/flink/model/roles/unaligned_events.h"
 
 namespace wavetank::flink {

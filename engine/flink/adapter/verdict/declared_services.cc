@@ -11,7 +11,6 @@
 #include "engine/common/model/events/events.h"
 #include "engine/flink/adapter/evidence/services.h"
 #include "engine/flink/adapter/spec/external_limits.h"
-#include "engine/flink/adapter/spec/spec.h"
 #include "engine/flink/model/control/region_events.h"
 #include "engine/flink/model/control/rpc_connection.h"
 #include "engine/kafka/adapter/replication/log.h"

@@ -1,7 +1,6 @@
 // Output by the transaction that wrote it.
 #include "engine/flink/adapter/verdict/newer_output.h"
 
-#include <map>
 #include <set>
 #include <tuple>
 

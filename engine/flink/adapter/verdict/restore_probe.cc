@@ -10,7 +10,6 @@
 #include "engine/common/adapter/verdict/ingest_evidence.h"
 #include "engine/common/model/events/events.h"
 #include "engine/flink/adapter/spec/external_limits.h"
-#include "engine/flink/adapter/spec/spec.h"
 #include "engine/flink/adapter/world/run_context.h"
 #include "engine/flink/model/store/catalogue.h"
 #include "engine/flink/model/store/stored_objects.h"

@@ -9,7 +9,6 @@
 
 #include "engine/common/adapter/deployment/deployment.h"
 #include "engine/flink/adapter/evidence/inputs.h"
-#include "engine/flink/adapter/spec/spec.h"
 #include "engine/flink/adapter/verdict/newer_output.h"
 #include "harness/run/world/simulated_world.h"
 #include "wavetank/cluster.h"

@@ -9,8 +9,6 @@
 #include "base/check.h"
 #include "base/ranges.h"
 #include "engine/common/model/events/events.h"
-#include "engine/flink/adapter/reader/lints.h"
-#include "engine/flink/adapter/spec/spec.h"
 #include "engine/flink/adapter/verdict/circumstances.h"
 #include "wavetank/codec.h"
 

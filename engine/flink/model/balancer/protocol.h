@@ -6,7 +6,6 @@
 #include <vector>
 
 #include "engine/common/model/log/messages.h"
-#include "wavetank/codec.h"
 #include "wavetank/vocabulary.h"
 
 namespace wavetank::engine::flink::balancer {

@@ -1,7 +1,6 @@
 // Receiver: the receiving end of one channel: puts frames in order, drops doubles, grants credit.
 #pragma once
 
-#include <algorithm>
 #include <boost/container/small_vector.hpp>
 #include <cstdint>
 #include <optional>

@@ -1,8 +1,6 @@
 // The sending end of a channel.
 #include "engine/flink/model/channel/sender.h"
 
-#include <algorithm>
-
 #include "engine/common/model/record/batch.h"
 
 namespace wavetank::engine::flink {

@@ -1,8 +1,6 @@
 // When a task's compactions start and end, and which snapshots contain their files.
 #include "engine/flink/model/roles/compactions.h"
 
-#include <vector>
-
 #include "engine/common/model/operators/registry.h"
 
 namespace wavetank::engine::flink {

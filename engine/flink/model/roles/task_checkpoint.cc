@@ -3,7 +3,6 @@
 #include <utility>
 
 #include "engine/common/model/checkpoint/concurrent_messages.h"
-#include "engine/common/model/events/events.h"
 #include "engine/common/model/operators/adopting_sink.h"
 #include "engine/common/model/record/batch.h"
 #include "engine/flink/model/control/rescale_messages.h"

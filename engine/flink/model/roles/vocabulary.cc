@@ -5,7 +5,6 @@
 
 #include "engine/common/model/checkpoint/concurrent_messages.h"
 #include "engine/common/model/checkpoint/messages.h"
-#include "engine/common/model/checkpoint/pending.h"
 #include "engine/common/model/log/message_names.h"
 #include "engine/common/model/operators/lookup.h"
 #include "engine/flink/model/channel/messages.h"

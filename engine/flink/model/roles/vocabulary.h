@@ -6,7 +6,6 @@
 #include <vector>
 
 #include "engine/common/model/events/events.h"
-#include "wavetank/message.h"
 
 namespace wavetank::engine::flink {
 

@@ -3,8 +3,6 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
-
 #include "base/ranges.h"
 #include "engine/kafka/model/replication/events.h"
 

@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <deque>
 #include <utility>
-#include <vector>
 
 #include "base/ranges.h"
 #include "engine/common/model/log/append_log.h"

@@ -1,8 +1,6 @@
 // Looking up, changing and creating metadata images.
 #include "engine/kafka/model/replication/metadata.h"
 
-#include "base/ranges.h"
-
 namespace wavetank::kafka {
 
 const BrokerRegistration* Metadata::broker(NodeId node) const {

@@ -9,7 +9,6 @@
 #include "base/ranges.h"
 #include "engine/flink/adapter/invariants/invariants.h"
 #include "engine/flink/adapter/reader/lints.h"
-#include "engine/flink/adapter/spec/spec.h"
 #include "engine/flink/adapter/verdict/causes/blame.h"
 
 namespace wavetank::flink {

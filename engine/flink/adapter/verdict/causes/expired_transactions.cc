@@ -13,7 +13,6 @@
 #include "engine/common/oracle/rows/row_difference.h"
 #include "engine/flink/adapter/evidence/transaction_history.h"
 #include "engine/flink/adapter/invariants/invariants.h"
-#include "engine/flink/adapter/spec/spec.h"
 #include "engine/flink/adapter/verdict/causes/blame.h"
 #include "engine/flink/adapter/verdict/covered_input.h"
 #include "engine/flink/adapter/verdict/newer_output.h"

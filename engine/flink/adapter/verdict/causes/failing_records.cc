@@ -9,7 +9,6 @@
 #include "engine/common/model/operators/lookup.h"
 #include "engine/flink/adapter/invariants/invariants.h"
 #include "engine/flink/adapter/spec/external_limits.h"
-#include "engine/flink/adapter/spec/spec.h"
 #include "engine/flink/adapter/verdict/causes/blame.h"
 
 namespace wavetank::flink {

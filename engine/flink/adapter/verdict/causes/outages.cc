@@ -8,7 +8,6 @@
 
 #include "engine/common/model/events/events.h"
 #include "engine/flink/adapter/invariants/invariants.h"
-#include "engine/flink/adapter/spec/spec.h"
 #include "engine/flink/adapter/verdict/causes/blame.h"
 #include "engine/flink/adapter/verdict/circumstances.h"
 #include "engine/flink/adapter/verdict/declared_services.h"
