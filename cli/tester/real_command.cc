@@ -2,9 +2,11 @@
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
+#include <filesystem>
 
 #include "base/calendar.h"
 #include "base/check.h"
+#include "base/escape.h"
 #include "base/ranges.h"
 #include "base/text.h"
 #include "cli/common/build.h"
@@ -15,14 +17,15 @@
 #include "cli/tester/application_test.h"
 #include "cli/tester/commands.h"
 #include "cli/tester/real_runs.h"
-#include "cli/tester/record_command.h"
 #include "harness/reader/reader.h"
+#include "harness/scenario.h"
 #include "harness/suite/verdict.h"
 #include "tester/application/known_failures.h"
 #include "tester/application/without_kafka.h"
 #include "tester/judge/judge.h"
 #include "tester/record/file.h"
 #include "tester/record/gzip_file.h"
+#include "tester/record/record.h"
 #include "tester/run/model_jobs.h"
 #include "tester/run/problems.h"
 #include "tester/samples/redaction.h"
@@ -35,6 +38,24 @@ std::string date_of_record(const std::string& path, const tester::RecordHeader& 
   if (!header.digest.empty() && dates_are_fixed()) return date_of_run();
   const int64_t seconds = header.digest.empty() ? header.began_unix_ms / 1000 : tester::time_of_writing(path);
   return to_iso8601(seconds * 1'000'000'000);
+}
+
+/// The command that runs the faults of `record` again, which was read from `path`; `scenario` is from its header. It
+/// runs the reproducer beside the record if there is one, which states its own seed and kind of time. Otherwise it runs
+/// the file that was tested, and takes both from the record.
+std::string command_for_record(const std::string& path, const tester::Record& record,
+                               const harness::Scenario& scenario) {
+  if (const size_t ending = path.rfind(".record."); ending != std::string::npos) {
+    const std::string reproducer = path.substr(0, ending) + ".yaml";
+    if (std::error_code ignored; std::filesystem::is_regular_file(reproducer, ignored))
+      return "wavetank test " + escape::shell(reproducer);
+  }
+  const tester::RecordHeader& header = record.header;
+  std::string command = "wavetank test " + escape::shell(header.path);
+  // The seed of a search's run is not that of the search.
+  if (!scenario.faults.faults.empty() && header.seed != 1) command += fmt::format(" --seed {}", header.seed);
+  if (!header.digest.empty()) return command + " --deterministic";
+  return header.flink_version.empty() ? command : command + " --wall-time";
 }
 
 Result<harness::SuiteResult> judge_stored(const std::string& path, const tester::Record& record, bool patterns) {

@@ -18,12 +18,9 @@ namespace wavetank::harness {
 
 Scenario concrete_scenario(const Scenario& scenario, uint64_t seed) {
   Scenario concrete = scenario;
-  bool repeats = false;
-  for (const faults::Fault& fault : scenario.faults.faults)
-    repeats |= fault.trigger.kind == faults::Trigger::Kind::kPeriod;
+  const auto repeats = [](const faults::Fault& fault) { return fault.trigger.kind == faults::Trigger::Kind::kPeriod; };
   // Only then the end of the input matters, for which a file of events would have to be read again.
-  if (!repeats) return concrete;
-  concrete.faults = concrete_faults(scenario, seed);
+  if (ranges::any_of(scenario.faults.faults, repeats)) concrete.faults = concrete_faults(scenario, seed);
   return concrete;
 }
 

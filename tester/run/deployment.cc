@@ -4,11 +4,12 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <filesystem>
 #include <iterator>
 
+#include "base/escape.h"
 #include "base/ranges.h"
 #include "tester/record/flow.h"
-#include "tester/run/found_files.h"
 #include "tester/run/machines.h"
 #include "tester/run/problems.h"
 #include "wavetank/system.h"
@@ -51,6 +52,29 @@ int64_t inputs_passed_on(const Record& record) {
       seen[place] = true;
     }
   return count;
+}
+
+/// Relative to `folder`; "" if there is none. The programs may still be running, so a file that vanishes is no error.
+std::string any_file_below(const std::filesystem::path& folder, const std::string& name) {
+  std::error_code error;
+  for (std::filesystem::recursive_directory_iterator each(folder / name, error), end; !error && each != end;
+       each.increment(error))
+    if (std::error_code ignored; each->is_regular_file(ignored))
+      return escape::valid_utf8(each->path().lexically_relative(folder).string());
+  return {};
+}
+
+/// A run in wall time does not see its programs' system calls. This adds a DiskEvent::Kind::kFound for each program
+/// that has a file in WAVETANK_DATA or WAVETANK_SHARED. `folder` is the run's.
+void add_found_files(const std::filesystem::path& folder, Record& record) {
+  const std::string shared = any_file_below(folder, "shared");
+  const Time end = record.ending.ended;
+  for (NodeId node = 0; node < record.header.nodes.size(); ++node) {
+    if (!record.header.nodes[node].is_program()) continue;
+    const std::string node_file = any_file_below(folder, record.header.nodes[node].name);
+    if (!node_file.empty() || !shared.empty())
+      record.disks.push_back({end, node, DiskEvent::Kind::kFound, node_file.empty() ? shared : node_file, end});
+  }
 }
 
 }  // namespace

@@ -6,7 +6,6 @@
 
 #include "engine/common/adapter/scale/job_shape.h"
 #include "engine/common/adapter/spec/machines.h"
-#include "engine/common/model/operators/keyed_types.h"
 #include "engine/kafka_streams/adapter/scale.h"
 
 namespace wavetank::kafka_streams {
@@ -23,12 +22,6 @@ struct ChangelogLoad {
   double expiries = 0;  ///< entries a second
 };
 
-double windows_per_record(const engine::VertexSpec& vertex) {
-  if (vertex.type != "sliding_window") return 1;
-  const auto window = engine::settings_from<engine::AggregateSettings>(vertex);
-  return adapter::seconds_in(window.size) / adapter::seconds_in(window.slide);
-}
-
 ChangelogLoad operator_store_load(const engine::JobSpec& job, const adapter::Scale& scale,
                                   std::span<const double> rates, Duration commit_interval,
                                   const Subtopology& subtopology) {
@@ -40,7 +33,7 @@ ChangelogLoad operator_store_load(const engine::JobSpec& job, const adapter::Sca
     const auto weight =
         static_cast<double>(std::max<uint64_t>(scale.key_weights[node.vertex], subtopology.changelogs.front().weight));
     const double entries = piloted_entries(load) * weight;
-    const double updates = rates[node.vertex] * windows_per_record(vertex);
+    const double updates = rates[node.vertex] * adapter::windows_per_record(vertex);
     double expiries = 0;
     if (!adapter::keeps_every_key(vertex))
       expiries = node.kind == OperatorNode::kAggregate ? std::min(load.output_rate * weight, updates) : updates;

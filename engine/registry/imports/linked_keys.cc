@@ -1,6 +1,8 @@
 // Whether a key is simulated follows from the importer's choices, which name the places that they came from.
 #include "engine/registry/imports/linked_keys.h"
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <fnmatch.h>
 
 #include <algorithm>
@@ -16,7 +18,6 @@
 #include "engine/registry/imports/file_entries.h"
 #include "engine/registry/imports/key_category.h"
 #include "engine/registry/imports/key_secrecy.h"
-#include "engine/registry/imports/named_guarantees.h"
 
 namespace wavetank::imports {
 namespace {
@@ -119,6 +120,53 @@ void follow_placeholders(std::vector<JudgedEntry>& all) {
             variable.settings = user.settings;
           }
         }
+}
+
+/// These name a guarantee under any key.
+constexpr std::string_view kGuaranteeValues =
+    "exactlyonce exactlyoncev2 exactlyoncebeta effectivelyonce atleastonce atmostonce readcommitted readuncommitted";
+
+/// Whether `value` turns a guarantee on or off, given its `name`. A shop's `free_delivery=true` does not.
+bool switches_guarantee(const std::string& name, const std::string& value) {
+  if (!is_among(value, "none true false on off yes no 0 1 enabled disabled")) return false;
+  const auto is_telling = [&](const std::string& word) {
+    return word == "eos" || (value == "none" && is_among(word, "delivery semantic semantics"));
+  };
+  return mentions_any(letters_of(name), {"guarantee", "exactlyonce", "atleastonce", "atmostonce", "transactional"}) ||
+         ranges::any_of(config::words_in_name(name), is_telling);
+}
+
+void add_guarantees_in_line(const std::string& line, std::vector<std::string>& found) {
+  std::string name;
+  for (const std::string& token : words_of(line, " \t=:,;.\"'{}[]()<>")) {
+    if (token.starts_with('#') || token.starts_with("//")) return;
+    const std::string word = letters_of(token);
+    if (switches_guarantee(name, word)) {
+      found.push_back(word);
+      name.clear();
+      continue;
+    }
+    if (is_among(word, kGuaranteeValues)) found.push_back(word);
+    // A line of JSON can be a whole file.
+    constexpr size_t kLongestName = 80;
+    name.erase(0, std::max(name.size(), kLongestName) - kLongestName).append(" ").append(token);
+  }
+}
+
+/// The guarantees that `entry` names, and the values of its switches for one, in one spelling: "exactlyonce", "none".
+/// "" if it has neither. The result consists of fixed words, so it reveals no secret.
+/// An entry can be a whole file in any format, so it is read as lines of names and values.
+std::string guarantees_named_in(const FileEntry& entry) {
+  std::vector<std::string> found;
+  const std::string name = entry.role == FileEntry::Role::kOpaque ? "" : entry.own;
+  for (const std::string& line : lines_of(name + " " + entry.value)) add_guarantees_in_line(line, found);
+  return fmt::to_string(fmt::join(found, " "));
+}
+
+/// Whether the entry's name shows that any value of it chooses a guarantee.
+bool is_guarantee_key(const FileEntry& entry) {
+  const std::string letters = letters_of(entry.own);
+  return letters.ends_with("guarantee") || letters.ends_with("semantic") || letters.ends_with("deliverysemantics");
 }
 
 /// A part of a name can be the key of a map, and so a secret.

@@ -1,21 +1,25 @@
-// The load in words, the behaviour that was not measured, and real keys in advice.
+// The load in words, the behaviour that was not measured, the assumptions of a restart, and real keys in advice.
 #include "engine/common/adapter/advice/adviser.h"
 
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <utility>
 
 #include "base/ranges.h"
 #include "engine/common/adapter/advice/assumptions.h"
 #include "engine/common/adapter/advice/production_defaults.h"
 #include "engine/common/adapter/advice/remedy_list.h"
-#include "engine/common/adapter/advice/restart_assumptions.h"
 #include "engine/common/adapter/advice/setting_effects.h"
+#include "engine/common/adapter/advice/settings.h"
 #include "engine/common/adapter/advice/stream_remedies.h"
 #include "engine/common/adapter/scale/busy.h"
+#include "engine/common/adapter/spec/machines.h"
 #include "engine/common/adapter/spec/system.h"
 #include "engine/common/adapter/spec/traits.h"
 #include "harness/reader/defaults.h"
+#include "harness/reader/without_effect.h"
+#include "harness/scenario.h"
 
 namespace wavetank::adapter {
 namespace {
@@ -88,6 +92,46 @@ void add_hazards(const harness::Scenario& scenario, harness::Subject& subject) {
     if (!hazard.accepted && !hazard.only_listed) subject.hazards.push_back(hazard.text);
     subject.named_hazards.push_back(std::move(hazard));
   }
+}
+
+/// A guess is no statement, although a file has it.
+bool is_stated_for_certain(const harness::Scenario& scenario, const std::string& key) {
+  return ranges::count(scenario.stated, key) != 0 && !is_guessed_key(scenario, key);
+}
+
+/// As Adviser::restart_assumptions(), for a scenario with a stream job.
+/// The ranges are judgements, not measurements. The manual lists them.
+std::vector<harness::RestartAssumption> restart_assumptions_of(const harness::Scenario& scenario) {
+  using Phase = harness::RestartAssumption::Phase;
+  using Unit = harness::RestartAssumption::Unit;
+  const ScenarioSettings settings(scenario);
+  const engine::EngineConfig& config = adapter::engine_of(scenario);
+  std::vector<harness::RestartAssumption> all;
+  const auto add = [&](std::string key, Phase phase, Unit unit, std::pair<const char*, const char*> range) {
+    std::string value = key == "job.busy" ? format_option(adapter::job_of(scenario).busy) : settings.text(key);
+    if (value.empty() || (unit != Unit::kTime && value == "0%") || !harness::why_ignored(scenario, key).empty()) return;
+    const bool stated = is_stated_for_certain(scenario, key);
+    all.push_back({std::move(key), phase, unit, std::move(value), range.first, range.second, stated});
+  };
+  const std::string process(traits_of(scenario).stream.startup_key);
+  const auto has_own_length = [](const faults::Fault& fault) { return fault.lasting.has_value(); };
+  if (config.kubernetes.used() && ranges::none_of(scenario.faults.faults, has_own_length)) {
+    add("engine.kubernetes.pod_start", Phase::kWaitForWorker, Unit::kTime, {"2s", "10min"});
+    add(process, Phase::kWaitForWorker, Unit::kTime, {"3s", "2min"});
+  } else {
+    // A fault with its own length ignores the start of a pod. The start of a process applies to every fault, so it
+    // then stands for the whole wait, and the scenario's own faults become as slow as the observed one.
+    add(process, Phase::kWaitForWorker, Unit::kTime, {"3s", "10min"});
+    add(config.kubernetes.used() ? "engine.kubernetes.pod_start" : "failures.restart_after", Phase::kWaitForWorker,
+        Unit::kTime, {"2s", "10min"});
+  }
+  // Observed checkpoints say how fast the store is.
+  if (!config.checkpoint.observed.given())
+    add("cluster.object_store.per_client", Phase::kRestore, Unit::kBandwidth, {"10MB/s", "1000MB/s"});
+  add("engine.startup.first_tasks", Phase::kRestore, Unit::kTime, {"1s", "3min"});
+  add("engine.startup.tasks", Phase::kRestore, Unit::kTime, {"100ms", "3min"});
+  add("job.busy", Phase::kCatchUp, Unit::kLoad, {"5%", "90%"});
+  return all;
 }
 
 class BuiltInAdviser final : public harness::Adviser {

@@ -70,12 +70,6 @@ bool table_has_key(const OptionTable& table, std::string_view key) {
   return option->section != nullptr && table_has_key(*option->section, key.substr(dot + 1));
 }
 
-bool is_guessed_key(const harness::Scenario& scenario, const std::string& key) {
-  return ranges::any_of(scenario.guessed, [&](const std::string& guess) {
-    return key.starts_with(guess + ".") || ::fnmatch(guess.c_str(), key.c_str(), 0) == 0;
-  });
-}
-
 /// None if the scenario states the key. A guess is no statement, although the file has it.
 std::optional<harness::Assumption::Kind> assumption_kind(const harness::Scenario& scenario, const AssumedKey& row) {
   using Kind = harness::Assumption::Kind;
@@ -290,6 +284,12 @@ class AssumptionList {
 };
 
 }  // namespace
+
+bool is_guessed_key(const harness::Scenario& scenario, const std::string& key) {
+  return ranges::any_of(scenario.guessed, [&](const std::string& guess) {
+    return key.starts_with(guess + ".") || ::fnmatch(guess.c_str(), key.c_str(), 0) == 0;
+  });
+}
 
 std::vector<AssumedKey> assumed_keys_of(const SystemKind& kind) {
   std::vector<AssumedKey> keys(std::begin(kAssumedLoad), std::end(kAssumedLoad));

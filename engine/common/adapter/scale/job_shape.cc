@@ -251,6 +251,12 @@ std::vector<uint32_t> tasks_by_vertex(const engine::JobSpec& job) {
   return tasks;
 }
 
+double windows_per_record(const engine::VertexSpec& vertex) {
+  if (vertex.type != "sliding_window") return 1;
+  const auto window = engine::settings_from<engine::AggregateSettings>(vertex);
+  return seconds_in(window.size) / seconds_in(window.slide);
+}
+
 Duration tumbling_size(const engine::VertexSpec& vertex) {
   const bool tumbles = vertex.type == "window" || vertex.type == "window_join" || vertex.type == "top_n";
   return tumbles ? engine::window_length(vertex) : 0_s;

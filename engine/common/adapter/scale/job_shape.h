@@ -63,6 +63,8 @@ void set_setting(engine::VertexSpec& vertex, const std::string& key, std::string
 
 /// The tasks of each vertex.
 std::vector<uint32_t> tasks_by_vertex(const engine::JobSpec& job);
+/// 1 unless the operator has sliding windows.
+double windows_per_record(const engine::VertexSpec& vertex);
 /// 0s unless the operator has tumbling windows.
 Duration tumbling_size(const engine::VertexSpec& vertex);
 /// The workload of that source, which is first made its own.

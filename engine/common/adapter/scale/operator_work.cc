@@ -27,12 +27,6 @@ struct SimulatedFlow {
   double history_seconds = 0;  ///< for which it flows in the warm start
 };
 
-double windows_of_a_record(const engine::VertexSpec& vertex) {
-  if (vertex.type != "sliding_window") return 1;
-  const auto window = engine::settings_from<engine::AggregateSettings>(vertex);
-  return seconds_in(window.size) / seconds_in(window.slide);
-}
-
 SimulatedFlow flow_into(const engine::JobSpec& job, const engine::VertexSpec& vertex,
                         const std::vector<SimulatedFlow>& flows) {
   SimulatedFlow input{.history_seconds = flows[job.index_of(vertex.inputs.front())].history_seconds};
@@ -101,7 +95,7 @@ OperatorWork OperatorProfile::work_at(uint32_t weight) const {
       if (vertex.inputs.empty()) continue;
       const VertexLoad& piloted = sketch_.loads[i];
       const SimulatedFlow input = flow_into(job, vertex, flows);
-      const double windows = windows_of_a_record(vertex);
+      const double windows = windows_per_record(vertex);
       // How much larger than in the pilot the operator's output and state are.
       double growth = piloted.rate > 0 ? input.rate / piloted.rate : 0;
       const double key_growth = static_cast<double>(sketch_.key_weights[i]) / key_weights[i];

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cmath>
 #include <string_view>
 #include <vector>
 
@@ -10,10 +11,10 @@
 #include "engine/common/adapter/scale/job_shape.h"
 #include "engine/common/model/events/events.h"
 #include "engine/common/model/external/table_read.h"
-#include "engine/flink/adapter/caveats/packet_loss.h"
 #include "engine/flink/model/control/rpc_connection.h"
 #include "wavetank/availability.h"
 #include "wavetank/system.h"
+#include "wavetank/time.h"
 
 namespace wavetank::flink {
 namespace {
@@ -38,6 +39,44 @@ Duration added_delay(const harness::Scenario& scenario, const FinishedRun& run) 
         longest = std::max(longest, delay->quantile(kP99));
     }
   return longest;
+}
+
+constexpr double kNegligibleRisk = 1e-3;
+constexpr double kSegmentBytes = 1460;
+
+/// What TCP makes of random packet loss: retransmission after RFC 6298, and the throughput of TCP Reno. Newer loss
+/// recovery does better.
+struct LossyPath {
+  double loss = 0;  ///< the share of the packets in each direction
+  Duration round_trip;
+
+  /// The stall that the worst of so many `exchanges` exceeds in less than one of 1,000 runs. At most TCP_RTO_MAX.
+  Duration longest_stall(double exchanges) const;
+  /// Whether one connection can sustain this rate.
+  bool carries(double bytes_per_second) const;
+};
+
+Duration first_timeout(const LossyPath& path) { return engine::flink::kShortestRetransmission + 2 * path.round_trip; }
+
+/// The timeout doubles until both a packet and its acknowledgement arrive.
+Duration LossyPath::longest_stall(double exchanges) const {
+  const double failure = 1 - (1 - loss) * (1 - loss);
+  double expected = exchanges * failure;  // of those that need another retransmission
+  Duration stall;
+  for (Duration timeout = first_timeout(*this); expected >= kNegligibleRisk; timeout = 2 * timeout) {
+    stall += timeout;
+    expected *= failure;
+    if (stall >= engine::flink::kLongestRetransmission) return engine::flink::kLongestRetransmission;
+  }
+  return stall;
+}
+
+/// The throughput equation of RFC 5348, section 3.1.
+bool LossyPath::carries(double bytes_per_second) const {
+  const double seconds_per_segment =
+      adapter::seconds_in(round_trip) * std::sqrt(2 * loss / 3) +
+      adapter::seconds_in(first_timeout(*this)) * 3 * std::sqrt(3 * loss / 8) * loss * (1 + 32 * loss * loss);
+  return bytes_per_second * seconds_per_segment <= kSegmentBytes;
 }
 
 /// TCP discards a corrupted packet.

@@ -3,8 +3,12 @@
 
 #include <fmt/format.h>
 
+#include <map>
+
 #include "base/check.h"
 #include "base/ranges.h"
+#include "engine/common/adapter/deployment/deployment.h"
+#include "engine/common/adapter/scale/warm_report.h"
 #include "engine/common/adapter/spec/machines.h"
 #include "engine/common/adapter/spec/running_job.h"
 #include "engine/common/adapter/workload/partitioning.h"
@@ -17,7 +21,6 @@
 #include "engine/flink/adapter/report/run_report.h"
 #include "engine/flink/adapter/report/stall_cause.h"
 #include "engine/flink/adapter/report/unassigned_sources.h"
-#include "engine/flink/adapter/report/warm_start.h"
 #include "engine/flink/adapter/run/job_checks.h"
 #include "engine/flink/adapter/run/recovery_context.h"
 #include "engine/flink/adapter/spec/difference_names.h"
@@ -38,6 +41,31 @@ namespace {
 bool has_fixed_worker_ids(const harness::Scenario& scenario) {
   return ranges::count(scenario.ruled_out, kFlinkWorkerReplacement.name) != 0 ||
          ranges::count(scenario.expect.accept, kFlinkWorkerReplacement.name) != 0;
+}
+
+/// The size of the checkpoint that a warm-up ends with; nothing if none completed.
+std::optional<uint64_t> warm_checkpoint_bytes(const harness::Scenario& scenario, const faults::History& history) {
+  const faults::History& outline = history.outline();
+  for (size_t i = 0; i < outline.size() && scenario.in_warm_up(outline[i].at); ++i)
+    if (engine::kind_of(outline[i]) == engine::EventKind::kCheckpointCompleted)
+      return engine::read<engine::events::CheckpointCompleted>(outline[i]).bytes;
+  return {};
+}
+
+/// Makes a warm run inconclusive unless that checkpoint covers the history.
+void add_warm_start_caveats(const adapter::Deployment& deployment, const faults::History& history, Details& details) {
+  const harness::Scenario& scenario = *deployment.scenario;
+  if (scenario.warm_up == 0_s) return;
+  std::map<std::pair<int64_t, int64_t>, int64_t> offsets;
+  for (size_t i = 0; i < history.size() && engine::kind_of(history[i]) != engine::EventKind::kCheckpointTriggered; ++i)
+    if (engine::kind_of(history[i]) == engine::EventKind::kSourceProgress) {
+      const auto progress = engine::read<engine::events::SourceProgress>(history[i]);
+      offsets[{progress.topic, progress.partition}] = progress.offset;
+    }
+  uint64_t covered = 0;
+  if (warm_checkpoint_bytes(scenario, history))
+    for (const auto& [partition, offset] : offsets) covered += static_cast<uint64_t>(offset);
+  adapter::check_warm_start(deployment, covered, details);
 }
 
 using engine::EventKind;
