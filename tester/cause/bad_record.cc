@@ -1,5 +1,6 @@
+// The account of a failure in a run with a bad record.
 // The runs without faults had the same good records and passed, so the bad record is what has changed.
-#include "tester/cause/bad_record.h"
+#include "faults/bad_record.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -8,7 +9,7 @@
 
 #include "base/counted.h"
 #include "base/ranges.h"
-#include "faults/bad_record.h"
+#include "tester/cause/fault_accounts.h"
 #include "tester/cause/known_patterns.h"
 #include "tester/cause/wording.h"
 

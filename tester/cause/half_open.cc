@@ -1,12 +1,12 @@
+// The account of a failure after a connection has died silently.
 // An idle connection of a pool stays half open too, so an open socket alone proves nothing.
-#include "tester/cause/half_open.h"
-
 #include <fmt/format.h>
 
 #include <algorithm>
 
 #include "base/ranges.h"
 #include "tester/cause/explanation.h"
+#include "tester/cause/fault_accounts.h"
 #include "tester/cause/known_patterns.h"
 
 namespace wavetank::tester {

@@ -1,6 +1,5 @@
+// Doubts that come from the way in which a recipe's own client sends or receives.
 // These doubts follow from the record alone, so a stored run gets them too.
-#include "tester/outputs/recipe_doubts.h"
-
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -8,6 +7,7 @@
 #include "base/counted.h"
 #include "base/ranges.h"
 #include "base/text.h"
+#include "tester/outputs/doubts.h"
 
 namespace wavetank::tester {
 namespace {

@@ -1,12 +1,12 @@
+// The copies of an input's `duplicate` shift the offsets of later records, and with them whatever derives from those.
 // No test can recognise every function of an offset. Each column therefore may be one, unless it is copied from the
 // input, is a known aggregate, or is listed under `compare`. Another value in such a column changes a result, or moves
 // it to another identity. It never adds a result or raises a count by itself, as a kept duplicate does.
-#include "tester/outputs/shifted_offsets.h"
-
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include "base/ranges.h"
+#include "tester/outputs/doubts.h"
 #include "tester/run/duplicates.h"
 
 namespace wavetank::tester {

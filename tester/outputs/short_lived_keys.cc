@@ -1,9 +1,10 @@
+// Unlisted keys that expire soon. Most are locks or the entries of a cache, so they are not compared as an output is.
+// But one that names an input record may be its result, such as a login code, and must not be missing unnoticed.
 // A key with a generated name is in only one run, so it is never missed.
-#include "tester/outputs/short_lived_keys.h"
-
 #include <fmt/format.h>
 
 #include "base/counted.h"
+#include "tester/outputs/doubts.h"
 #include "tester/outputs/unlisted_outputs.h"
 #include "tester/samples/fields.h"
 #include "tester/services/unlisted.h"

@@ -1,10 +1,10 @@
+// What is wrong in the output of a stalled application, beyond the results that it has yet to write.
 // An aggregate may be partial during a stall, so only results that name their input record are examined.
-#include "tester/outputs/stalled_output.h"
-
 #include <fmt/format.h>
 
 #include "base/counted.h"
 #include "base/ranges.h"
+#include "tester/outputs/doubts.h"
 
 namespace wavetank::tester {
 namespace {

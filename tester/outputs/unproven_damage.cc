@@ -1,7 +1,6 @@
+// Differences that look like a loss, but that a correct program causes too.
 // Two kinds are set aside. With one input for each key, a total equals a copy of that input, so a replay seems to
 // replace one result by another. And a log has lines about its process, which a restart rightly changes.
-#include "tester/outputs/unproven_damage.h"
-
 #include <fmt/format.h>
 
 #include <boost/algorithm/string/classification.hpp>
@@ -10,6 +9,7 @@
 #include "base/io/secrets/credentials.h"
 #include "base/ranges.h"
 #include "base/text.h"
+#include "tester/outputs/doubts.h"
 #include "tester/samples/redaction.h"
 
 namespace wavetank::tester {

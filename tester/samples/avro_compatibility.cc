@@ -1,7 +1,6 @@
+// Whether one Avro schema can read the data of another, as a schema registry decides it.
 // The rules are those of Java's SchemaCompatibility, which Confluent's server uses. Avro's C library cannot decide
 // this, because it ignores defaults and aliases.
-#include "tester/samples/avro_compatibility.h"
-
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -11,6 +10,7 @@
 
 #include "base/ranges.h"
 #include "tester/samples/avro_types.h"
+#include "tester/samples/schema_checks.h"
 
 namespace wavetank::tester {
 namespace {

@@ -12,8 +12,7 @@
 #include "base/limits.h"
 #include "base/text.h"
 #include "tester/kafka/wire.h"
-#include "tester/samples/avro_compatibility.h"
-#include "tester/samples/schema_validity.h"
+#include "tester/samples/schema_checks.h"
 #include "wavetank/hash.h"
 
 namespace wavetank::tester {

@@ -1,6 +1,5 @@
+// Whether a schema registry may accept a schema at all.
 // Where Avro's releases differ, the rules are those of 1.12, which lets a union's default fit any branch.
-#include "tester/samples/schema_validity.h"
-
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -14,6 +13,7 @@
 #include "base/ranges.h"
 #include "base/text.h"
 #include "tester/samples/avro_types.h"
+#include "tester/samples/schema_checks.h"
 
 namespace wavetank::tester {
 namespace {

@@ -1,6 +1,5 @@
+// The differences from Flink in at-least-once checkpoints, lookups, functions and change data capture.
 // Each difference, with the events that show that a run depended on it.
-#include "engine/flink/adapter/caveats/external_caveats.h"
-
 #include <fmt/format.h>
 
 #include <set>
@@ -13,6 +12,7 @@
 #include "engine/common/model/operators/log_sink.h"
 #include "engine/common/model/operators/log_source.h"
 #include "engine/common/model/operators/registry.h"
+#include "engine/flink/adapter/caveats/caveat_topics.h"
 #include "engine/flink/adapter/spec/difference_names.h"
 
 namespace wavetank::flink {

@@ -1,6 +1,5 @@
+// Limits of Flink that the Flink profiles do not have, or have at another size.
 // The producer pool of FlinkKafkaProducer, the timeouts and the shutdown of a TaskManager, and its network buffers.
-#include "engine/flink/adapter/caveats/flink_limits.h"
-
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -13,6 +12,7 @@
 #include "engine/common/adapter/spec/caveats.h"
 #include "engine/common/model/events/events.h"
 #include "engine/common/model/operators/log_sink.h"
+#include "engine/flink/adapter/caveats/caveat_topics.h"
 #include "engine/flink/adapter/spec/difference_names.h"
 #include "engine/flink/adapter/spec/flink_version.h"
 #include "engine/flink/model/control/pod_requests.h"

@@ -1,6 +1,5 @@
+// Where a restore under a Flink profile differs from Flink's.
 // Watermarks, state TTL and the start of tasks after a restore.
-#include "engine/flink/adapter/caveats/flink_restores.h"
-
 #include <algorithm>
 #include <map>
 #include <optional>
@@ -13,6 +12,7 @@
 #include "engine/common/model/operators/keyed_types.h"
 #include "engine/common/model/operators/log_sink.h"
 #include "engine/common/model/record/watermarks.h"
+#include "engine/flink/adapter/caveats/caveat_topics.h"
 #include "engine/flink/adapter/spec/difference_names.h"
 #include "engine/flink/model/control/rescale_events.h"
 

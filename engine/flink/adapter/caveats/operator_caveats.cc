@@ -1,12 +1,12 @@
+// The caveats of a run in which Flink's Kubernetes operator deployed the job again.
 // The model restores every new deployment from a checkpoint or savepoint, even in the mode `stateless`.
-#include "engine/flink/adapter/caveats/operator_caveats.h"
-
 #include <algorithm>
 
 #include "base/ranges.h"
 #include "engine/common/adapter/spec/caveats.h"
 #include "engine/common/model/events/events.h"
 #include "engine/common/model/operators/registry.h"
+#include "engine/flink/adapter/caveats/caveat_topics.h"
 #include "engine/flink/adapter/reader/lints.h"
 #include "engine/flink/adapter/spec/difference_names.h"
 #include "engine/flink/adapter/spec/pods.h"

@@ -1,6 +1,5 @@
+// The parts of a real Flink job that the model lacks: the state backend's own way to restore, and the autoscaler.
 // The model restores as RocksDB does from an incremental checkpoint, by downloading it, and keeps its parallelism.
-#include "engine/flink/adapter/caveats/unmodelled_parts.h"
-
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -9,6 +8,7 @@
 #include "engine/common/adapter/scale/job_shape.h"
 #include "engine/common/adapter/spec/caveats.h"
 #include "engine/common/model/events/events.h"
+#include "engine/flink/adapter/caveats/caveat_topics.h"
 #include "engine/flink/adapter/reader/utilisation.h"
 #include "engine/flink/adapter/spec/difference_names.h"
 #include "engine/flink/adapter/spec/state_spread.h"

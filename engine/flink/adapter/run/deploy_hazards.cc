@@ -1,6 +1,5 @@
+// The failures that replacing a running Flink job with an edited one proves.
 // A simulation starts without stored state, so no run shows these.
-#include "engine/flink/adapter/run/deploy_hazards.h"
-
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -9,6 +8,7 @@
 #include "base/ranges.h"
 #include "base/text.h"
 #include "engine/common/adapter/spec/machines.h"
+#include "engine/flink/adapter/run/hazards.h"
 #include "engine/flink/adapter/run/listed_hazards.h"
 #include "faults/deploy.h"
 

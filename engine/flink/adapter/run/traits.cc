@@ -9,7 +9,6 @@
 #include "engine/common/adapter/keys/rows.h"
 #include "engine/common/adapter/spec/machines.h"
 #include "engine/common/model/operators/log_sink.h"
-#include "engine/flink/adapter/run/deploy_hazards.h"
 #include "engine/flink/adapter/run/hazards.h"
 #include "engine/flink/adapter/run/option_effects.h"
 #include "engine/flink/adapter/search/job_generator.h"

@@ -1,11 +1,11 @@
+// Adds at-least-once checkpoints, sink modes, functions, lookups and table reads to a generated job.
 // Each feature is added with a fixed probability, to about half of all jobs in total.
-#include "engine/flink/adapter/search/external_generator.h"
-
 #include <initializer_list>
 #include <utility>
 
 #include "base/ranges.h"
 #include "engine/common/model/operators/registry.h"
+#include "engine/flink/adapter/search/job_features.h"
 #include "engine/flink/adapter/spec/external_limits.h"
 #include "engine/flink/adapter/spec/spec.h"
 

@@ -13,8 +13,7 @@
 #include "engine/common/model/job/plan.h"
 #include "engine/common/model/operators/registry.h"
 #include "engine/flink/adapter/reader/lints.h"
-#include "engine/flink/adapter/search/external_generator.h"
-#include "engine/flink/adapter/search/rescale_generator.h"
+#include "engine/flink/adapter/search/job_features.h"
 #include "engine/flink/adapter/spec/spec.h"
 #include "wavetank/random.h"
 

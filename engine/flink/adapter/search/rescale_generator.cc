@@ -1,11 +1,11 @@
+// Rescale steps or an adaptive scheduler for a generated job.
 // Steps that the job and the cluster allow, and a scheduler that is quick enough for a short run.
-#include "engine/flink/adapter/search/rescale_generator.h"
-
 #include <algorithm>
 #include <utility>
 
 #include "engine/common/adapter/spec/plan_variants.h"
 #include "engine/common/model/job/variants.h"
+#include "engine/flink/adapter/search/job_features.h"
 #include "engine/flink/adapter/spec/copies.h"
 
 namespace wavetank::flink {

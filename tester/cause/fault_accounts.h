@@ -1,4 +1,4 @@
-// The account of a failure in a run with a bad record.
+// The accounts of failures after a bad record, and after a connection has died silently.
 #pragma once
 
 #include <vector>
@@ -12,5 +12,10 @@ namespace wavetank::tester {
 /// Begins each story with the bad record. If that was the only fault, a stall and a loss get its own patterns.
 void explain_bad_records(const Calls& calls, const std::vector<DamagedResult>& damaged,
                          std::vector<harness::FailureCause>& causes);
+
+/// Tells of each socket that was still half open at the end. If its program has not called that server since, a stall
+/// and results that stay away get the pattern `half-open-connection`.
+void explain_half_open(const Calls& calls, const std::vector<DamagedResult>& damaged,
+                       std::vector<harness::FailureCause>& causes);
 
 }  // namespace wavetank::tester
