@@ -11,17 +11,12 @@
 #include "engine/common/model/events/events.h"
 #include "engine/common/model/operators/lookup.h"
 #include "engine/common/oracle/reference/ways.h"
-#include "engine/flink/adapter/caveats/external_caveats.h"
+#include "engine/flink/adapter/caveats/caveat_topics.h"
 #include "engine/flink/adapter/caveats/flink_caveats.h"
-#include "engine/flink/adapter/caveats/flink_limits.h"
-#include "engine/flink/adapter/caveats/flink_restores.h"
-#include "engine/flink/adapter/caveats/operator_caveats.h"
-#include "engine/flink/adapter/caveats/unmodelled_parts.h"
 #include "engine/flink/adapter/evidence/plan_history.h"
 #include "engine/flink/adapter/reader/planned_load.h"
 #include "engine/flink/adapter/reader/utilisation.h"
 #include "engine/flink/adapter/spec/difference_names.h"
-#include "engine/flink/adapter/spec/spec.h"
 #include "engine/flink/model/roles/state_memory.h"
 
 namespace wavetank::flink {
