@@ -1,7 +1,6 @@
 // The baseline's seeds come first, then the scenario's own rule.
 #include "cli/common/default_seeds.h"
 
-#include <algorithm>
 #include <set>
 
 #include "cli/common/documents.h"

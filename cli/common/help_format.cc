@@ -6,10 +6,8 @@
 #include <iterator>
 #include <memory>
 #include <sstream>
-#include <string>
 #include <string_view>
 #include <utility>
-#include <vector>
 
 #include "base/check.h"
 #include "base/ranges.h"

@@ -1,7 +1,6 @@
 // `wavetank init`: writes a commented starter scenario and never overwrites a file.
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <filesystem>
 
 #include "base/escape.h"

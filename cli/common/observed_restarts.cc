@@ -3,14 +3,12 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <cstdio>
 #include <memory>
 #include <optional>
 #include <utility>
 
 #include "base/ranges.h"
-#include "cli/common/commands.h"
 #include "cli/common/interruption.h"
 #include "cli/common/result_cache.h"
 #include "harness/reader/sources.h"

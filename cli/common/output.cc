@@ -1,7 +1,6 @@
 // Standard output and report files, with what can go wrong with them.
 #include "cli/common/output.h"
 
-#include <fmt/format.h>
 #include <sys/ioctl.h>
 #include <unistd.h>
 

@@ -17,7 +17,6 @@
 #include "base/program_name.h"
 #include "base/ranges.h"
 #include "cli/common/closed_pipes.h"
-#include "cli/common/commands.h"
 #include "cli/common/files.h"
 #include "cli/common/interruption.h"
 #include "cli/common/output.h"

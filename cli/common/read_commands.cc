@@ -1,9 +1,6 @@
 // The commands that run nothing: schema, explain, events, diff.
 #include <fmt/format.h>
 
-#include <algorithm>
-#include <map>
-
 #include "base/escape.h"
 #include "base/program_name.h"
 #include "cli/common/command_descriptions.h"
@@ -11,12 +8,10 @@
 #include "cli/common/output.h"
 #include "cli/common/program.h"
 #include "harness/reader/fields.h"
-#include "harness/reader/reader.h"
 #include "harness/reader/system_alias.h"
 #include "harness/reader/vocabulary.h"
 #include "harness/run/trace/trace_difference.h"
 #include "reports/text/glossary.h"
-#include "reports/text/terminal_style.h"
 
 namespace wavetank::cli {
 

@@ -2,7 +2,6 @@
 #include "cli/common/remedy_runner.h"
 
 #include <algorithm>
-#include <iterator>
 #include <numeric>
 #include <tuple>
 #include <utility>
@@ -21,11 +20,9 @@
 #include "harness/suite/subject.h"
 #include "harness/suite/what_if.h"
 #include "harness/time_limits.h"
-#include "reports/figures/key_figures.h"
 #include "reports/text/drops.h"
 #include "reports/text/run_text.h"
 #include "reports/text/words.h"
-#include "wavetank/system.h"
 
 namespace wavetank::cli {
 namespace {

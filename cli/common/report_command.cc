@@ -33,7 +33,6 @@
 #include "reports/page/page.h"
 #include "reports/results/tuning/exit_facts.h"
 #include "reports/verdict/verdict.h"
-#include "reports/verdict/verification.h"
 
 namespace wavetank::cli {
 namespace {

@@ -4,7 +4,6 @@
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
-#include <algorithm>
 #include <cstdio>
 #include <cstdlib>
 #include <string>
@@ -14,7 +13,6 @@
 #include "base/ranges.h"
 #include "cli/common/output.h"
 #include "cli/common/program.h"
-#include "reports/text/words.h"
 #include "wavetank/option.h"
 
 namespace wavetank::cli {

@@ -1,7 +1,6 @@
 // `wavetank run`: scenarios in, a verdict on standard output, documents beside it, an exit code for the shell.
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <cstdio>
 #include <cstdlib>
 #include <memory>

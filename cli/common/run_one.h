@@ -1,7 +1,6 @@
 // What one run of a suite does, whichever command asks for it.
 #pragma once
 
-#include "harness/run/run.h"
 #include "harness/suite/suite.h"
 
 namespace wavetank::cli {

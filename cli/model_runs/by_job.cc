@@ -18,8 +18,6 @@
 #include "engine/common/model/operators/log_source.h"
 #include "tester/verify/rows/comparison.h"
 #include "tester/verify/rows/layout.h"
-#include "tester/verify/sources/duckdb.h"
-#include "wavetank/system.h"
 
 namespace wavetank::verify {
 namespace {

@@ -16,7 +16,6 @@
 #include "cli/model_runs/prediction.h"
 #include "cli/tester/real_runs.h"
 #include "harness/reader/reader.h"
-#include "harness/suite/verdict.h"
 #include "tester/measurement.h"
 
 namespace wavetank::cli {

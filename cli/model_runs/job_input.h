@@ -1,7 +1,6 @@
 // JobInput: the records of a real pipeline's inputs as the rows that the job's sources would read.
 #pragma once
 
-#include <functional>
 #include <map>
 #include <string>
 #include <vector>

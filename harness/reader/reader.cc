@@ -23,7 +23,6 @@
 #include "harness/reader/system_alias.h"
 #include "harness/reader/tree_writer.h"
 #include "harness/reader/without_effect.h"
-#include "wavetank/system.h"
 
 namespace wavetank::harness {
 namespace {

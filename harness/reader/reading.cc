@@ -21,7 +21,6 @@
 #include "harness/reader/vocabulary.h"
 #include "harness/real_run.h"
 #include "harness/resend_extension.h"
-#include "wavetank/system.h"
 
 namespace wavetank::harness {
 namespace {

@@ -10,7 +10,6 @@
 
 #include "base/io/secrets/setting_secrets.h"
 #include "base/ranges.h"
-#include "base/text.h"
 #include "harness/reader/command_secrets.h"
 #include "harness/reader/real_section.h"
 #include "harness/reader/request_text.h"

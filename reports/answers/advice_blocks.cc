@@ -3,7 +3,6 @@
 
 #include <fmt/format.h>
 
-#include <utility>
 #include <vector>
 
 #include "base/ranges.h"
@@ -12,7 +11,6 @@
 #include "reports/answers/run_blocks.h"
 #include "reports/answers/verdict_blocks.h"
 #include "reports/figures/fault_table.h"
-#include "reports/figures/recovery_parts.h"
 #include "reports/figures/worst_run.h"
 #include "reports/text/remedy_text.h"
 #include "reports/text/run_text.h"

@@ -16,7 +16,6 @@
 #include "reports/figures/worst_run.h"
 #include "reports/text/drops.h"
 #include "reports/text/scale.h"
-#include "reports/text/words.h"
 
 namespace wavetank::reports {
 namespace {

@@ -10,7 +10,6 @@
 #include "base/counted.h"
 #include "base/ranges.h"
 #include "reports/answers/recovery_bar.h"
-#include "reports/answers/terminal_options.h"
 #include "reports/figures/run_counts.h"
 #include "reports/text/words.h"
 

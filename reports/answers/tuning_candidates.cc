@@ -1,8 +1,6 @@
 // A table of candidates is a choice of rows and of columns, so that a figure has one value in each of them.
 #include "reports/answers/tuning_candidates.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <charconv>
 #include <cmath>

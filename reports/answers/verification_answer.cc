@@ -16,7 +16,6 @@
 #include "reports/gate/changes.h"
 #include "reports/results/verify/text.h"
 #include "reports/results/verify/timing.h"
-#include "reports/text/words.h"
 
 namespace wavetank::reports {
 namespace {

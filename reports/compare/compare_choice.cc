@@ -2,7 +2,6 @@
 #include "reports/compare/compare_choice.h"
 
 #include <algorithm>
-#include <cmath>
 
 namespace wavetank::reports {
 namespace {

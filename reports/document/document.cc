@@ -1,8 +1,6 @@
 // Selects the blocks, rows and columns of one view.
 #include "reports/document/document.h"
 
-#include <algorithm>
-
 namespace wavetank::reports::doc {
 namespace {
 

@@ -7,7 +7,6 @@
 #include <utility>
 
 #include "base/ranges.h"
-#include "reports/text/terminal_style.h"
 
 namespace wavetank::reports {
 namespace {

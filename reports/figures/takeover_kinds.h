@@ -1,7 +1,6 @@
 // TakeoverKinds: how long others take to replace a leader of each role, over all runs of a suite.
 #pragma once
 
-#include <cstdint>
 #include <string>
 #include <vector>
 

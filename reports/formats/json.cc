@@ -17,7 +17,6 @@
 #include "reports/json/fact_migrations.h"
 #include "reports/json/json_schema.h"
 #include "reports/json/search_migrations.h"
-#include "reports/results/verify/verification.h"
 #include "reports/text/words.h"
 #include "reports/verdict/verdict.h"
 

@@ -17,7 +17,6 @@
 #include "reports/text/drops.h"
 #include "reports/text/format_remarks.h"
 #include "reports/text/reservations.h"
-#include "reports/text/search_text.h"
 #include "reports/text/words.h"
 #include "reports/verdict/verdict.h"
 

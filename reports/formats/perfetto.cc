@@ -6,7 +6,6 @@
 
 #include <algorithm>
 #include <map>
-#include <vector>
 
 #include "base/escape.h"
 #include "base/ranges.h"

@@ -8,7 +8,6 @@
 #include <limits>
 #include <numeric>
 #include <optional>
-#include <string_view>
 
 #include "base/ranges.h"
 #include "reports/history/history.h"

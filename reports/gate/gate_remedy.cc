@@ -1,8 +1,6 @@
 // The trials show which settings caused a regression, and the changed keys which edits moved those settings.
 #include "reports/gate/gate_remedy.h"
 
-#include <utility>
-
 #include "base/check.h"
 #include "base/ranges.h"
 #include "reports/gate/changed_keys.h"

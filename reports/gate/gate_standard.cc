@@ -1,8 +1,6 @@
 // The times are the worst of each side, because those are what a limit is held against and what the report shows.
 #include "reports/gate/gate_standard.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <optional>
 #include <string>

@@ -3,7 +3,6 @@
 
 #include "base/ranges.h"
 #include "reports/json/described_json.h"
-#include "reports/json/json_schema.h"
 #include "reports/json/migrations.h"
 #include "reports/json/tune_migrations.h"
 

@@ -1,7 +1,6 @@
 // The markup of each kind of block.
 #include "reports/page/document_html.h"
 
-#include <algorithm>
 #include <optional>
 
 #include "base/check.h"

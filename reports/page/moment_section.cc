@@ -6,7 +6,6 @@
 #include <algorithm>
 
 #include "base/ranges.h"
-#include "base/text.h"
 
 namespace wavetank::reports {
 namespace {

@@ -1,7 +1,6 @@
 // The drawings of one scenario, for the first sheet of a run and for a row in a list of scenarios.
 #pragma once
 
-#include <string>
 #include <vector>
 
 #include "reports/contents.h"

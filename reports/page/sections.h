@@ -1,14 +1,11 @@
 // The parts of a page that are drawn, and not built from the blocks of a document. Each writes nothing without data.
 #pragma once
 
-#include <optional>
 #include <string>
-#include <vector>
 
 #include "harness/result.h"
 #include "reports/document/document.h"
 #include "reports/figures/key_figures.h"
-#include "reports/figures/usual_failures.h"
 #include "reports/page/elements.h"
 #include "reports/page/page.h"
 

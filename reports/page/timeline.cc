@@ -6,7 +6,6 @@
 #include <algorithm>
 
 #include "reports/page/elements.h"
-#include "reports/text/terminal_style.h"
 
 namespace wavetank::reports {
 namespace {

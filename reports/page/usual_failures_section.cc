@@ -6,7 +6,6 @@
 #include <vector>
 
 #include "base/ranges.h"
-#include "reports/answers/shown_run.h"
 #include "reports/answers/usual_failures_document.h"
 #include "reports/answers/usual_findings.h"
 #include "reports/figures/worst_run.h"

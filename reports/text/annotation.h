@@ -1,7 +1,6 @@
 // Annotations as GitHub's runners read them from a step's output: one workflow command a line.
 #pragma once
 
-#include <cstdint>
 #include <string>
 
 namespace wavetank::reports {

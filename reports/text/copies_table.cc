@@ -3,11 +3,8 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
-
 #include "reports/text/consumer_text.h"
 #include "reports/text/measures.h"
-#include "reports/text/words.h"
 
 namespace wavetank::reports {
 namespace {

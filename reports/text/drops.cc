@@ -6,7 +6,6 @@
 #include <algorithm>
 
 #include "base/ranges.h"
-#include "harness/accounting.h"
 #include "harness/remedies.h"
 #include "reports/text/terminal_style.h"
 #include "reports/text/words.h"

@@ -7,7 +7,6 @@
 #include "base/counted.h"
 #include "base/ranges.h"
 #include "reports/text/contract_text.h"
-#include "reports/text/words.h"
 
 namespace wavetank::reports {
 namespace {

@@ -8,7 +8,6 @@
 #include <map>
 #include <set>
 #include <tuple>
-#include <utility>
 
 #include "base/ranges.h"
 #include "reports/results/verify/timeline.h"

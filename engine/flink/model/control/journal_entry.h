@@ -2,7 +2,6 @@
 #pragma once
 
 #include <cstdint>
-#include <string>
 #include <vector>
 
 #include "engine/common/model/job/graph.h"
@@ -10,7 +9,6 @@
 #include "engine/flink/model/control/messages.h"
 #include "engine/flink/model/control/rescale_record.h"
 #include "engine/flink/model/store/catalogue.h"
-#include "wavetank/codec.h"
 
 namespace wavetank::engine::flink {
 

@@ -5,7 +5,6 @@
 
 #include "engine/flink/model/control/blocklist.h"
 #include "engine/flink/model/control/restart.h"
-#include "wavetank/codec.h"
 
 namespace wavetank::engine::flink {
 

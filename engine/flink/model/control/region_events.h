@@ -1,7 +1,6 @@
 // The events of region restarts.
 #pragma once
 
-#include <cstdint>
 #include <vector>
 
 #include "wavetank/vocabulary.h"

@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <iterator>
 
-#include "base/ranges.h"
 #include "engine/common/model/operators/sink.h"
 
 namespace wavetank::engine::flink {

@@ -2,7 +2,6 @@
 #pragma once
 
 #include "engine/flink/model/control/incarnation.h"
-#include "wavetank/codec.h"
 
 namespace wavetank::engine::flink {
 

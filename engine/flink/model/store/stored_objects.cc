@@ -6,8 +6,6 @@
 #include <algorithm>
 #include <span>
 
-#include "wavetank/hash.h"
-
 namespace wavetank::engine::flink {
 namespace {
 
