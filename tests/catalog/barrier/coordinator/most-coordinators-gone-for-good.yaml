@@ -2,7 +2,7 @@
 version: 2
 name: most-coordinators-gone-for-good
 summary: Two of three coordinators are lost permanently, so the job must stall without violating any other invariant.
-system: flink
+system: barrier
 assume: idle
 tags: [coordinator, permanent, power, expected-failure]
 cluster: {coordinators: 3}
