@@ -9,10 +9,10 @@ namespace wavetank::reports {
 enum class Brevity : uint8_t {
   kNone,
   kNoSeeds,    ///< no seed or phase, except those that a failure needs
-  kKeysOnly,   ///< not the scenario's summary, and of several assumptions only their keys
+  kKeysOnly,   ///< the other checks that hold are not counted, and several assumptions have only their keys
   kPlainPass,  ///< a pass names the phases of the recovery without their causes
-  kFewFaults,  ///< the table has fewer rows, and the other checks that hold are not counted
-  kNoMargin,   ///< not the margin, the assumptions or the number of further remedies
+  kFewFaults,  ///< the table has fewer rows
+  kNoMargin,   ///< not the scenario's summary, the margin, the assumptions or the number of further remedies
   kNoTable,    ///< a sentence names the faults in place of their table
 };
 

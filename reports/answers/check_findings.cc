@@ -51,7 +51,7 @@ class CheckList {
     if (brevity_ < Brevity::kNoMargin) add_margin();
     add_violations();
     add_harm();
-    if (brevity_ < Brevity::kFewFaults) add_others();
+    if (brevity_ < Brevity::kKeysOnly) add_others();
     add_reasons();
     return blocks_;
   }

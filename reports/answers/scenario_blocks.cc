@@ -126,7 +126,8 @@ class ScenarioAnswer {
     const bool is_roomy = brevity < Brevity::kKeysOnly;
     doc::Blocks blocks{doc::paragraph(doc::prose(setting_sentence(scenario_)))};
     if (brevity < Brevity::kNoTable)
-      blocks = {doc::paragraph(simulation_sentence()), doc::paragraph(doc::prose(is_roomy ? scenario_.summary : "")),
+      blocks = {doc::paragraph(simulation_sentence()),
+                doc::paragraph(doc::prose(brevity < Brevity::kNoMargin ? scenario_.summary : "")),
                 fault_chart(contents_, one_, brevity)};
     blocks.push_back(set_apart(check_findings(one_, run_, brevity)));
     doc::Blocks ending = remarks();

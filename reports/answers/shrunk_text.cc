@@ -38,7 +38,7 @@ std::string shrunk_summary(const ShrunkFailure& shrunk) {
       shrunk.faults_before == 0
           ? "Reduced a scenario without faults"
           : fmt::format("Reduced {} to {}", counted(shrunk.faults_before, "fault"), shrunk.faults.size());
-  return fmt::format("{} in {} ({}){}", result, counted(shrunk.runs, "run"), for_people(shrunk.wall_time),
+  return fmt::format("{} in {}{}", result, counted(shrunk.runs, "run"),
                      shrunk.complete ? "" : "; stopped before all reductions were tried");
 }
 

@@ -9,7 +9,7 @@
 
 namespace wavetank::reports {
 
-/// "Reduced 14 faults to 2 in 213 runs (8.1 s)": how far it came, in one sentence.
+/// "Reduced 14 faults to 2 in 213 runs": how far it came, in one sentence.
 std::string shrunk_summary(const harness::ShrunkFailure& shrunk);
 /// "workload.rate: 400/s → 4/s"; "job.sinks.totals: removed".
 std::string smaller_text(const harness::SmallerSetting& setting);

@@ -76,7 +76,7 @@ class DefaultSeeds(unittest.TestCase):
         (self.folder / "job.yaml").write_text(UNEVEN)
         self.assertEqual(self.seeds("--seed", "1"), [1])
         self.assertEqual(self.seeds(code=1), [1, 2, 3])
-        self.assertRegex(self.printed, r"✗ \d min \d+ s – (> )?\d min \d+ s")
+        self.assertRegex(self.printed, r"✗ recovery (> )?\d min \d+ s \(limit 3 min\) in 2 of 3 runs")
 
     def test_named_seeds_are_not_extended(self):
         limit = self.limit_just_above_ten_seeds()

@@ -15,7 +15,7 @@
     - partition 0, offset 104 is lost
     - and 3 more
   Reproduce: wavetank run worker-dies.yaml --seed 1
-  Shrunk: Reduced 4 faults to 1 in 213 runs (8.10 s)
+  Shrunk: Reduced 4 faults to 1 in 213 runs
     {id: F1, at: 1s, kill: worker-1}
   Reproduce (shrunk): wavetank run wavetank-failures/worker-dies-seed-1-shrunk.yaml
 </failure>
