@@ -33,6 +33,11 @@ class Delivery final : public Invariant {
         break;
       case EventKind::kJobRunning:
         changes_.emplace_back(event.at, true);
+        running_since_ = event.at;
+        break;
+      case EventKind::kWorkerLost:
+        losses_.push_back(
+            {static_cast<NodeId>(engine::read<engine::events::WorkerLost>(event).worker), {running_since_, event.at}});
         break;
       case EventKind::kCoordinatorStarted:
       case EventKind::kJobDeploying:
@@ -49,7 +54,9 @@ class Delivery final : public Invariant {
   Finding finish(const Availability& availability) override {
     Violations violations;
     if (inputs_.deliveries.empty()) return violations.finding(false, "no completed checkpoint covered any output");
-    const Uptime uptime = uptime_of(availability, kDeliveryNeeds, {.except = job_downtime()});
+    std::vector<Interval> downtime = job_downtime();
+    add_unnoticed_losses(availability, downtime);
+    const Uptime uptime = uptime_of(availability, kDeliveryNeeds, {.except = std::move(downtime)});
     Duration longest;
     Duration limit = inputs_.delivery_limit;
     bool missing = false;  // after the longest time
@@ -73,9 +80,10 @@ class Delivery final : public Invariant {
                         for_people(waited)));
     }
     if (!judged) return violations.finding(!waivers_.empty(), "the run ended before any output was due");
-    return violations.finding(true, fmt::format("checkpointed output {} {}, limit {}",
-                                                missing ? "was still missing after" : "was readable within",
-                                                for_people(longest), for_people(limit)));
+    const char* const readable = violations.count() == 0 ? "was readable within" : "was readable only after";
+    return violations.finding(
+        true, fmt::format("checkpointed output {} {}, limit {}", missing ? "was still missing after" : readable,
+                          for_people(longest), for_people(limit)));
   }
 
  private:
@@ -105,10 +113,20 @@ class Delivery final : public Invariant {
     return downtime;
   }
 
+  /// A dead task commits nothing, and Flink can notice the death long after the worker's process is back.
+  void add_unnoticed_losses(const Availability& availability, std::vector<Interval>& downtime) const {
+    for (const NodeInterval& loss : losses_)
+      for (const NodeInterval& absence : availability.absences())
+        if (absence.node == loss.node && absence.span.began >= loss.span.began && absence.span.began < loss.span.ended)
+          downtime.push_back({absence.span.began, loss.span.ended});
+  }
+
   DeliveryInputs inputs_;
   adapter::Waivers& waivers_;
   std::vector<std::pair<Time, bool>> changes_;  ///< whether the job runs from then on
   std::vector<Stretch> flows_;                  ///< complete checkpoints, from trigger to completion
+  std::vector<NodeInterval> losses_;  ///< of workers: from the start of the attempt until the coordinator noticed
+  Time running_since_;
 };
 
 }  // namespace

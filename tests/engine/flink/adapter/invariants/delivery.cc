@@ -53,6 +53,19 @@ TEST(Delivery, waits_as_long_as_barriers_do_where_tasks_are_behind) {
   EXPECT_EQ(delivery(delivered(23), {completed(2, 9, 9)}).violations, 1u) << "that was before";
 }
 
+TEST(Delivery, does_not_count_the_time_until_a_dead_worker_is_noticed) {
+  const Availability crash = timeline(60, {}, {}, {{Disruption::Kind::kDown, {7}, {at(10), at(11)}}});
+  const auto restart_after_loss_of = [](int64_t worker) {
+    return std::vector<Step>{{EventKind::kWorkerLost, 1, {worker}, 25},
+                             {EventKind::kJobFailing, 1, {}, 25},
+                             {EventKind::kJobRunning, 2, {}, 29}};
+  };
+  EXPECT_EQ(delivery(delivered(30), restart_after_loss_of(7), crash).verdict, faults::Verdict::kHolds);
+  EXPECT_EQ(delivery(delivered(30), restart_after_loss_of(8), crash).violations, 1u);
+  EXPECT_EQ(delivery(delivered(30), {}, crash).summary,
+            "checkpointed output was readable only after 20.0 s, limit 8.00 s");
+}
+
 TEST(Delivery, counts_only_time_in_which_nothing_delays_it) {
   Availability excused;
   excused = timeline(60, {{at(15), at(24)}});
