@@ -70,14 +70,18 @@ doc::Blocks failures_as_text(const harness::SuiteResult& suite, const FailureTab
   std::map<std::string, std::string> told;  // the title of the row that has each problem first
   for (const FailureRow& row : table.failures) {
     doc::Finding finding{failure_tone(row), doc::text("{}: {}", doc::strong(row.title), doc::prose(row.description))};
+    std::vector<std::string> earlier_rows;  // whose problems it shares
     for (const std::string& problem : row.problems) {
       // The text of a reason begins with the runs in which it arose.
       const std::string story = problem.substr(std::min(problem.find("): "), problem.size()));
       const auto [first, fresh] = told.try_emplace(story.empty() ? problem : story, row.title);
-      const bool repeats = !fresh && problem.size() > kLongProblem;
-      finding.details.push_back(
-          doc::paragraph(repeats ? doc::text("as for the {}", first->second) : doc::prose(problem)));
+      if (fresh || problem.size() <= kLongProblem)
+        finding.details.push_back(doc::paragraph(doc::prose(problem)));
+      else if (!ranges::contains(earlier_rows, first->second))
+        earlier_rows.push_back(first->second);
     }
+    for (const std::string& title : earlier_rows)
+      finding.details.push_back(doc::paragraph(doc::text("It shares a problem with the {}, above.", title)));
     if (const harness::RunResult* const run = headline_run(suite, figures_of(row)))
       finding.details.emplace_back(
           doc::Command{reproduce_command(*run, settings_of(suite, *run)), "Repeat the worst run:"}, doc::kVerbose);
