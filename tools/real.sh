@@ -72,6 +72,7 @@ real_short() {
   step "a bad record that takes its batch with it" python3 -B tests/tester/bad_records_test.py "$program" \
     BadRecords.test_one_bad_record_takes_its_batch_with_it || return 1
   # The rest runs in virtual time, which needs no idle machine.
+  # shellcheck disable=SC2034 # `step` reads `several`
   local several=yes status=0 tutorial
   step "the tutorial's command, and the replay of its failure" python3 -B tests/tester/kafka_test.py "$program" \
     KafkaTest.test_the_command_of_the_tutorial_finds_a_failure_that_replays &
