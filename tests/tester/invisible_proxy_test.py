@@ -118,6 +118,13 @@ def fault_on_linux(kind, machine):
         shell("\n".join(f"tc qdisc delete dev {side} root" for side in NODES))
 
 
+def sleep_until(moment):
+    remaining = moment - time.time()
+    if remaining < 0:
+        sys.exit(os.EX_TEMPFAIL)
+    time.sleep(remaining)
+
+
 def control(kind, side, folder):
     """Runs as process 1 of private namespaces, so its machines end with it. It uses nothing of Wavetank."""
     Path("/proc/sys/net/ipv4/ip_forward").write_text("1")
@@ -128,13 +135,21 @@ def control(kind, side, folder):
     (folder / "go").write_text(str(began))
     time.sleep(START)
     with fault_on_linux(kind, machines[side]):
-        time.sleep(began + START + LENGTH - time.time())
-    time.sleep(began + 11 - time.time())
+        sleep_until(began + START + LENGTH)
+    sleep_until(began + 11)
 
 
 def on_linux(_program, fault, folder):
-    subprocess.run(["unshare", "-Urnpf", "--mount-proc", sys.executable, __file__, "--control", *fault, folder],
-                   check=True)
+    """The kernel can take seconds to change a network. A control that has missed its schedule is repeated."""
+    for _ in range(ATTEMPTS):
+        done = subprocess.run(["unshare", "-Urnpf", "--mount-proc", sys.executable, __file__, "--control", *fault,
+                               folder], check=False)
+        if done.returncode != os.EX_TEMPFAIL:
+            break
+        for file in folder.iterdir():
+            if file.name != "pairs.json":
+                file.unlink()
+    done.check_returncode()
     return outcomes_in(folder)
 
 
