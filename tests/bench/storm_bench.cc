@@ -26,8 +26,10 @@ void storm_idle_crash_run(benchmark::State& state) {
   for (uint64_t seed = 1; seed <= kBarrierRuns; ++seed) benchmark::DoNotOptimize(harness::run(barrier, seed, {}));
   const double barrier_ns = 1e9 * static_cast<double>(std::clock() - start) / CLOCKS_PER_SEC / kBarrierRuns;
 
-  const harness::Scenario storm = idle_crash_with({"system=storm", "storm.late_tuple_stream=true",
-                                                   "expect.guarantee=at_least_once", "expect.recovery_time.max=120s"});
+  // Storm's windows have closed when it replays a tuple, so some records are late.
+  const harness::Scenario storm =
+      idle_crash_with({"system=storm", "storm.late_tuple_stream=true", "expect.guarantee=at_least_once",
+                       "expect.recovery_time.max=120s", "expect.late=0.."});
   uint64_t seed = 0;
   for (auto _ : state) {
     const harness::RunResult result = harness::run(storm, ++seed, {});
