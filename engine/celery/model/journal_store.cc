@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "engine/celery/model/events.h"
+#include "engine/celery/model/protocol.h"
 #include "engine/celery/model/store.h"
 #include "engine/common/model/frames.h"
 
