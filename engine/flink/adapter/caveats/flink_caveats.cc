@@ -208,7 +208,7 @@ class FlinkCaveats {
         "Half of the JobManagers or more were away, and the model elects a leader only by a majority. Flink elects "
         "one through Kubernetes or ZooKeeper, so any JobManager that is left takes over.";
     if (run_.finished)
-      add_timing(kFlinkLeaderElection, text, {.faster = std::min(wait, longest_recovery_)});
+      add_timing(kFlinkLeaderElection, text, {.faster = adapter::kUnbounded});  // the wait also adds a backlog
     else
       add(kFlinkLeaderElection, text, true);
   }
