@@ -207,10 +207,10 @@ class FlinkCaveats {
     const char* const text =
         "Half of the JobManagers or more were away, and the model elects a leader only by a majority. Flink elects "
         "one through Kubernetes or ZooKeeper, so any JobManager that is left takes over.";
-    if (run_.finished)
+    if (run_.finished || wait != adapter::kUnbounded)
       add_timing(kFlinkLeaderElection, text, {.faster = adapter::kUnbounded});  // the wait also adds a backlog
     else
-      add(kFlinkLeaderElection, text, true);
+      add(kFlinkExternalMetadata, text, true);
   }
 
   void add_network() {
